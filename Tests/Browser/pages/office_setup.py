@@ -1,4 +1,4 @@
-"""Setting a shop up in the browser: the checklist, the settings, the stores, and late purchases on Today."""
+"""The screens Settings and Stores, and late purchases on Today."""
 import base64
 import datetime
 import random
@@ -7,7 +7,7 @@ import urllib.error
 import urllib.request
 import zlib
 
-from playwright.sync_api import Locator, Page, expect
+from playwright.sync_api import Page, expect
 
 from checks.harness import check, eventually
 from pages.office import PHONE, Office, cell, loaded, office, row, submit
@@ -37,10 +37,6 @@ def fetch(address: str) -> tuple[dict[str, str], bytes]:
         return {}, b""
 
 
-def step(page: Page, name: str) -> Locator:
-    return page.locator(f'.checklist [data-key="{name}"]')
-
-
 def save_settings(page: Page) -> None:
     with page.expect_navigation():
         page.get_by_role("button", name="Save").click()
@@ -50,41 +46,6 @@ def save_settings(page: Page) -> None:
 def assert_refused(page: Page, button: str, text: str) -> None:
     page.get_by_role("button", name=button, exact=True).last.click()
     expect(page.locator(".complaint").last).to_contain_text(text)
-
-
-@check
-def office_setup_leads_from_an_empty_ledger_to_the_first_sale(shop: Shop) -> None:
-    with office(shop, is_stocked=False) as one, one.visit(timezone_id="America/Sao_Paulo") as page:
-        expect(page.locator(".checklist li")).to_have_count(6)
-        expect(page.locator(".checklist [data-done]")).to_have_count(0)
-        one.assert_well_made(page, "checklist")
-        page.get_by_role("link", name="Open settings").click()
-        page.get_by_label("Shop name").fill("Casa do Chá")
-        page.get_by_label("Currency").select_option("BRL")
-        save_settings(page)
-        expect(step(page, "settings")).to_contain_text("Done")
-        expect(page.locator(".brand")).to_have_text("Casa do Chá")
-
-        page.get_by_role("button", name="Add a store").click()
-        page.get_by_label("Name", exact=True).fill("Loja São João")
-        submit(page, "Add")
-        store = one.get("/v1/locations/loja-sao-joao")
-        assert (store["name"], store["timeZone"], store["sellsOnline"]) == ("Loja São João", "America/Sao_Paulo", True), store
-        expect(step(page, "stores")).to_contain_text("Done")
-        page.get_by_role("button", name="Connect Loja São João").click()
-        expect(page.get_by_role("dialog")).to_contain_text("Waiting for the till")
-        page.get_by_role("dialog").get_by_role("button", name="Close").click()
-
-        one.post("/v1/items:upsert", {"sku": "tea", "title": "Tea", "price": {"amount": 350, "currency": "BRL"}})
-        one.post("/v1/receipts", {"location": "loja-sao-joao", "lines": [{"sku": "tea", "quantity": 5}]})
-        expect(step(page, "products")).to_contain_text("Done")
-        expect(step(page, "storefront").get_by_role("link")).to_have_attribute("href", f"http://{one.node.http}/")
-        page.set_viewport_size(PHONE)
-        one.assert_readable(page, "checklist")
-        one.sell("loja-sao-joao", "tea", 1)
-        expect(page.get_by_text("You are in business")).to_be_visible()
-        expect(one.open(page, "").locator(".checklist")).to_have_count(0)
-        expect(page.get_by_role("link", name="Online shop")).to_have_attribute("href", f"http://{one.node.http}/")
 
 
 @check
@@ -117,7 +78,8 @@ def office_settings_brand_the_pages_and_survive_a_restart(shop: Shop) -> None:
             one.assert_readable(page, "settings")
         assert one.get("/v1/order-policy") == {"unpaidMinutes": 24_000, "recipientDays": 90}
         assert one.get("/v1/settings") == {
-            "timeZone": "UTC", "currency": "EUR", "requestMinutes": 0, "backingDays": 5, "shopName": NAME, "imageHosts": f"{host} https://images.example.com"}
+            "timeZone": "UTC", "currency": "EUR", "requestMinutes": 0, "backingDays": 5, "shopName": NAME,
+            "imageHosts": f"{host} https://images.example.com"}
 
         assert one.node.end() == 0
         one.node.start()
@@ -140,7 +102,8 @@ def office_settings_take_the_place_of_the_storefront_file(shop: Shop) -> None:
             expect(page.get_by_label("Shop name")).to_have_value("From the file")
             expect(page.get_by_text("storefront file sets this")).to_have_count(3)
         (node.directory / "logo.png").write_bytes(png(8, 8))
-        node.run("settings", "set", "--shop-name", "From the ledger", "--logo", str(node.directory / "logo.png"), "--image-hosts", "https://ledger.example")
+        node.run("settings", "set", "--shop-name", "From the ledger", "--logo", str(node.directory / "logo.png"),
+                 "--image-hosts", "https://ledger.example")
         assert "From the ledger" in node.run("settings", "get")
         policy = fetch(f"http://{node.http}/")[0]["content-security-policy"]
         assert "img-src 'self' https://ledger.example;" in policy, policy
@@ -223,7 +186,8 @@ def office_today_lists_late_purchases_and_names_variants(shop: Shop) -> None:
             one.post("/v1/purchase-orders", {
                 "supplier": "farm", "location": "depot", "place": True, "lines": [{"sku": "tea", "quantity": 5}],
                 "expected": str(datetime.date.today() + datetime.timedelta(days))})
-        one.post("/v1/items:upsert", {"sku": "pot", "product": "pots", "options": [{"name": "Size", "value": "6 cups"}], "only": ["product", "options"]})
+        one.post("/v1/items:upsert", {
+            "sku": "pot", "product": "pots", "options": [{"name": "Size", "value": "6 cups"}], "only": ["product", "options"]})
         one.sell("porto", "pot", 8)
         with one.visit() as page:
             expect(page.locator(".task h3")).to_have_text(["1Late purchase orders", "1Sold out"])

@@ -13,7 +13,8 @@ const ORIGIN = /^https?:\/\/[a-z0-9-]+(\.[a-z0-9-]+)*(:\d{1,5})?$/;
 /** The minutes of each unit, the longest first. */
 const UNITS = { days: 1440, hours: 60, minutes: 1 };
 
-const ZONES = Intl.supportedValuesOf("timeZone");
+/** @type {(kind: "timeZone" | "currency") => string[]} */
+const supported = (kind) => /** @type {any} */ (Intl).supportedValuesOf(kind);
 
 /** Returns the browser's time zone, or UTC if it has none with a name. */
 export function browserZone() {
@@ -27,7 +28,7 @@ export function browserZone() {
  * @param {string} [none] The label of the option without a zone, if there is one.
  */
 export function zoneSelect(value, none) {
-  const options = [...new Set([...ZONES, "UTC", value])].filter(Boolean).map((zone) => {
+  const options = [...new Set([...supported("timeZone"), "UTC", value])].filter(Boolean).map((zone) => {
     const parts = zone.replaceAll("_", " ").split("/");
     return [zone, parts.length > 1 ? `${parts.at(-1)} (${parts[0]})` : zone];
   }).sort((one, other) => one[1].localeCompare(other[1]));
@@ -40,7 +41,7 @@ export function zoneSelect(value, none) {
  */
 export function currencySelect(value, required) {
   const names = new Intl.DisplayNames(currentLanguage(), { type: "currency" });
-  const codes = [...new Set([...Intl.supportedValuesOf("currency"), value])].filter(Boolean).sort();
+  const codes = [...new Set([...supported("currency"), value])].filter(Boolean).sort();
   return select("currency", [...(value ? [] : [["", t("settingsChoose")]]), ...codes.map((code) => [code, `${code} · ${names.of(code)}`])], { value, required });
 }
 
@@ -135,10 +136,10 @@ export function hostsField(hosts, hint) {
  * @param {{ hint: string, daysMax: number, onlyDays?: boolean }} options
  */
 export function periodField(label, minutes, { hint, daysMax, onlyDays = false }) {
-  const [shown, size] = Object.entries(UNITS).find(([, length]) => minutes % length === 0);
+  const [, size] = Object.entries(UNITS).find(([, length]) => minutes % length === 0);
   const control = input("", { value: minutes ? minutes / size : "", inputmode: "numeric", maxlength: 6 });
   const unit = select("", Object.entries(UNITS).map(([name, length]) => [String(length), t(`settingsUnit_${name}`)]),
-    { value: String(UNITS[shown]), "aria-label": t("settingsUnitOf", { label }) });
+    { value: String(size), "aria-label": t("settingsUnitOf", { label }) });
   const node = field(label, control, hint);
   const pair = h("div", { class: "period" });
   control.replaceWith(pair);

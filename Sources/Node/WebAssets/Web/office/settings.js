@@ -39,6 +39,7 @@ export async function show(view) {
   const noteChange = () => { isChanged = true; };
   view.hasUnsavedChanges = () => isChanged;
 
+  /** @type {API.Settings & Record<string, unknown>} */
   const shown = {
     ...stored,
     shopName: stored.shopName || (brand.fromFile.includes("name") ? brand.name : ""),

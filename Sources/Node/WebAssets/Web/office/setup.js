@@ -51,7 +51,7 @@ async function loadProgress(isShown) {
   const [access] = await Promise.all([may("changeAccess") && read("/v1/access"), loadLocations()]);
   return {
     isSetUp, hasSettings: Boolean(session.settings.currency && session.settings.timeZone), hasLocations: places.length > 0, hasProducts,
-    hasTill: places.some(({ connected }) => connected !== null), hasPeople: access && access.grants.length > 0,
+    hasTill: places.some(({ connected }) => connected !== null), hasPeople: access && access.enforced,
     withoutTill: places.filter(lacksTill).slice(0, STORES_OFFERED + 1).map(({ location, name }) => ({ location, name: name || location })),
   };
 }

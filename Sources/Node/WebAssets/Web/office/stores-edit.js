@@ -156,8 +156,8 @@ export function addStore() {
 
 /** @param {Store} store */
 export function editStore(store) {
-  const shown = { ...BLANK };
-  for (const name of Object.keys(BLANK)) shown[name] = store[name] ?? BLANK[name];
+  /** @type {typeof BLANK & Record<string, unknown>} */
+  const shown = { ...BLANK, ...Object.fromEntries(Object.entries(store).filter(([, value]) => value !== null)) };
   shown.openingHours = readableHours(shown.openingHours);
   const opened = dialog({
     title: t("storesEditTitle", { store: locationName(store.location) }), submit: t("officeSave"), isWide: true, body: fields(shown, store.location),

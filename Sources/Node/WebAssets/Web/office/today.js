@@ -72,7 +72,7 @@ function drawTasks(attention) {
 /** @param {{ money: { currency: string, net: number }[] }} sales */
 const takings = (sales) => sales.money.map(({ currency, net }) => money({ amount: net, currency })).join(" + ") || "–";
 
-/** @param {API.TodayReport} report */
+/** @param {Pick<API.TodayReport, "progress" | "total" | "rows" | "waitingFor">} report */
 function drawSales({ progress, total, rows, waitingFor }) {
   if (progress < 100) return h("p", { class: "muted loading" }, t("todayPreparing", { progress }));
   const stores = rows
