@@ -2,7 +2,7 @@
 from playwright.sync_api import expect
 
 from checks.harness import check
-from pages.office import PHONE, cell, editor, loaded, office, row, submit
+from pages.office import cell, editor, office, row, submit
 from pages.office_desk import download, figure, go_to, records, reservation_of, sell
 
 PRICE = {"amount": 2490, "currency": "EUR"}

@@ -10,7 +10,7 @@ from playwright.sync_api import Page, expect
 from checks.clothes import ITEMS, OPENING, open_shop, tally
 from checks.harness import check
 from estoque.v1 import stores_pb2_grpc
-from pages.office import PHONE, Office, cell, loaded, office, row, submit
+from pages.office import LAPTOP, Office, cell, loaded, office, row, submit
 from pages.office_desk import figure, go_to
 
 
@@ -73,7 +73,7 @@ def office_variants_are_made_at_once_and_replace_no_item(shop):
 
 @check
 def office_variants_start_from_an_item_that_keeps_its_stock(shop):
-    with office(shop) as one, one.visit("/products/mug", viewport=PHONE) as page:
+    with office(shop) as one, one.visit("/products/mug", viewport={"width": 320, "height": 700}) as page:
         page.get_by_role("link", name="Add variants").click()
         add_option(loaded(page), "0,3 l; 0,5 l")
         expect(page.locator(".notice")).to_contain_text("with its stock, gets Size: 0,3 l")
@@ -86,7 +86,8 @@ def office_variants_start_from_an_item_that_keeps_its_stock(shop):
         page.get_by_label("Choice").fill("1 l")
         page.get_by_role("button", name="Save", exact=True).click()
         expect(page.locator(".toast")).to_have_text("Saved.")
-        assert {sku: (item["options"][0]["value"], item["sellable"], item["price"]["amount"]) for sku, item in variants(one, "mug").items()} == {
+        mugs = variants(one, "mug")
+        assert {sku: (item["options"][0]["value"], item["sellable"], item["price"]["amount"]) for sku, item in mugs.items()} == {
             "mug": ("0,3 l", 72, 1200), "mug-05l": ("0,5 l", 0, 1200), "pot": ("1 l", 8, 2990)}
         for path in ("/products", "/stock?q=mug&filter=in_stock"):
             expect(go_to(page, path).locator("[data-group] .group-head")).to_contain_text("Stoneware mug")
@@ -116,7 +117,9 @@ def office_variants_add_up_in_the_grid_and_in_reports(shop):
         page.get_by_role("button", name="Camiseta básica").click()
         one.post("/v1/receipts", {"location": "centro", "lines": [{"sku": "cam-p-p", "quantity": 5}]})
         expect(row(page, "cam-p-p").locator("td")).to_have_text(["43", "25", "18"])
+        page.set_viewport_size({"width": 320, "height": 700})
         one.assert_readable(page, "variants-grid")
+        page.set_viewport_size(LAPTOP)
         page.get_by_label("Find a product").fill("camiseta preta")
         expect(page.locator("tbody th")).to_contain_text(["2 matching variants", "P · Preta", "M · Preta"])
         expect(page.locator("tbody th")).to_have_count(3)

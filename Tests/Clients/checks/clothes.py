@@ -42,6 +42,11 @@ RECEIPTS = [
 ]
 
 
+def receipt(seconds: int, location: str, units: dict[str, int]) -> Any:
+    sell = commands_pb2.SellRequest(lines=[line(sku, location, count) for sku, count in units.items()], sale_id=f"{location}-{seconds}")
+    return fact("sell", sell, time=seconds * 10**6, prices=[types_pb2.Money(amount=ITEMS[sku].price, currency="BRL") for sku in units])
+
+
 def open_shop(post: Callable[[str, dict[str, Any]], object], node: object) -> None:
     """Creates the stores, the items and their costs with `post`, and reports the receipts as the stores' agents would."""
     now = int(time.time())
@@ -59,9 +64,7 @@ def open_shop(post: Callable[[str, dict[str, Any]], object], node: object) -> No
         post("/v1/opening-costs", {"lines": [
             {"sku": sku, "location": location, "cost": {"amount": ITEMS[sku].cost, "currency": "BRL"}} for sku in skus]})
         tell(node, "RegisterStore", location_id=location, instance="till")
-        sales = [fact("sell", commands_pb2.SellRequest(lines=[line(sku, location, count) for sku, count in units.items()], sale_id=f"s{number}"),
-                      time=(now - ago * DAY) * 10**6, prices=[types_pb2.Money(amount=ITEMS[sku].price, currency="BRL") for sku in units])
-                 for number, (ago, store, units) in enumerate(RECEIPTS) if store == location]
+        sales = [receipt(now - ago * DAY, store, units) for ago, store, units in RECEIPTS if store == location]
         tell(node, "SubmitFacts", complete_through_us=now * 10**6, **Outbox(location).write(*sales))
 
 

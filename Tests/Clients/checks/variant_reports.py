@@ -111,10 +111,12 @@ def variants_are_named_added_up_and_compared_with_the_previous_period(cluster):
                 assert admin.refusal(path, **query) == (400, "INVALID_ARGUMENT"), (path, query)
 
         def command(*arguments: str) -> subprocess.CompletedProcess[str]:
-            return subprocess.run([own.binary, "cost", *arguments, "--node", f"localhost:{node.rpc_port}", "--output", "json", "--certificates",
-                                   str(own.folders.directory / "till")], capture_output=True, text=True, timeout=30, env={"ESTOQUE_TOKEN": own.admin_token})
+            connection = ["--node", f"localhost:{node.rpc_port}", "--certificates", str(own.folders.directory / "till")]
+            return subprocess.run([own.binary, "cost", *arguments, *connection, "--output", "json"],
+                                  capture_output=True, text=True, timeout=30, env={"ESTOQUE_TOKEN": own.admin_token})
 
         result = command("margin", "--by", "product", "--group", "attribute:Cor")
         assert result.returncode == 0, result
-        assert sums(json.loads(result.stdout)["rows"], lambda row: row["margin"]) == tally(ALL, GROUPS["attribute:Cor"], lambda item: item.price - item.cost)
+        margins = tally(ALL, GROUPS["attribute:Cor"], lambda item: item.price - item.cost)
+        assert sums(json.loads(result.stdout)["rows"], lambda row: row["margin"]) == margins
         assert "needs --by product" in command("value", "--group", "product").stderr

@@ -146,7 +146,7 @@ export function variantEditors() {
     Object.assign(values, { product: item.product, productTitle: productTitleOf(item) });
     options.set(item.options.map(({ name }) => ({ name, value: "" })));
     draw();
-    return options.node.querySelector("input + input, button").focus();
+    return /** @type {HTMLElement} */ (options.node.querySelector("input + input, button")).focus();
   };
   const leave = () => {
     Object.assign(values, { product: "", productTitle: "" });

@@ -27,7 +27,7 @@ const returned = (row) => counted(row, "returnedUnits", "returnedQuantity");
 const isEmpty = ({ sales: count, units, returnedUnits }) => !count && !units && !returnedUnits;
 
 /**
- * @param {API.SalesFigures} row
+ * @param {{ money: API.Takings[] }} row
  * @param {string} currency
  */
 const netIn = (row, currency) => row.money.find((one) => one.currency === currency)?.net ?? 0;
@@ -74,7 +74,7 @@ export function sales(answer, view, preferred) {
   const [measure, label] = measures.find(([value]) => value === preferred) ?? measures[0];
   /** @param {number} amount */
   const format = (amount) => (measure === "units" ? formatQuantity(amount, total) : money({ amount, currency: measure }));
-  /** @param {API.SalesFigures} row The total has a unit only if the whole report is about one measured product. */
+  /** @param {Omit<API.SalesFigures, "sales">} row The total has a unit only if the whole report is about one measured product. */
   const value = (row) => (measure !== "units" ? netIn(row, measure) : isMeasured(total) ? row.quantity - row.returnedQuantity : row.units - row.returnedUnits);
   const isOverTime = by === "day" || by === "month";
   // A month's days, moved back by the period's length, are no month that a reader knows.

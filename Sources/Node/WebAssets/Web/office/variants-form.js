@@ -180,7 +180,7 @@ function explain(failure, row) {
   if (!row) return failure.reason === "VERSION_MISMATCH" ? new Invalid(t("variantsOutdated")) : failure;
   if (failure.reason === "VERSION_MISMATCH") return new Invalid(t("productsCodeTaken", { sku: row.code.value.trim() }), row.code);
   if (/\bsku$/.test(member)) return new Invalid(t("productsBadCode"), row.code);
-  if (failure.reason === "BARCODE_TAKEN" || member.includes("barcodes")) return new Invalid(`${choicesOf(row)}: ${failureText(failure)}`, row.barcode);
+  if (failure.reason === "BARCODE_TAKEN" || member.includes("barcodes")) return new Invalid(`${choicesOf({ options: row.options })}: ${failureText(failure)}`, row.barcode);
   return failure;
 }
 
