@@ -141,6 +141,11 @@ enum DemoCatalogue {
                 )
             )
         }
-        return products.map(\.command) + shops.map(\.command) + receipts
+        let items = products.map { product in
+            var edit = product.edit
+            edit.image = "/assets/shop/sample/\(product.sku).svg"
+            return edit.command
+        }
+        return items + shops.map(\.command) + receipts
     }
 }

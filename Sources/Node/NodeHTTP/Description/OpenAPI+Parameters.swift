@@ -62,7 +62,7 @@ extension OpenAPI {
         case "page_size": "The maximum number of entries in a page. The default is 100."
         case "page_token":
             "The previous page's `nextPageToken`. The other parameters must stay the same."
-        case "q": "Words that the title must contain."
+        case "q": "Words of the title or the options."
         case "match":
             "With `forgiving`, `q` also matches plurals, SKU prefixes and words with one wrong letter."
         case "attribute": "An attribute that items must have, as `name:value`; may be repeated."

@@ -85,8 +85,8 @@ extension Route {
         label: "items",
         summary: "Lists or searches the catalogue, by title or SKU",
         description: """
-            The title must contain every word of `q`; the last word may be a prefix. Case and accents are \
-            ignored. Archived items are omitted.
+            Every word of `q` must be in the title, the product's title or the options; the last word may be a \
+            prefix. Case and accents are ignored. Archived items are omitted.
             """,
         example: "/v1/items?q=earl%20gr&page_size=20",
         parameters: ["q", "sku_prefix", "match", "attribute", "sort", "facets", "product", "group"]

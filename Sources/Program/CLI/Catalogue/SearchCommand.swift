@@ -9,8 +9,9 @@ struct SearchCommand: AsyncParsableCommand {
         abstract:
             "Find items by words in their title and options, by a barcode, or by the start of their SKU.",
         discussion: """
-            The title must contain all of the words. The last word may be incomplete. Without any words, all items \
-            are listed, page by page. A barcode can be in any form that a scanner sends, such as UPC-E, ISBN or GS1.
+            Each word must be in the item's title, its product's title or its options. The last word may be \
+            incomplete. Without any words, all items are listed, page by page. A barcode can be in any form that a \
+            scanner sends, such as UPC-E, ISBN or GS1.
 
             Example: estoque search green te --page-size 20
             """
