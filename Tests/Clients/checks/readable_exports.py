@@ -65,7 +65,8 @@ def every_column_of_every_export_has_a_translation(cluster: Any) -> None:
 def an_export_for_a_person_has_local_numbers_and_times_and_imports_again(cluster: Any) -> None:
     with chain_of(cluster, "readable-files") as chain:
         items = ('sku,title,price,currency,barcodes,product,product_title,options,image_url,case_codes,state\n'
-                 '0071,"=Saia; azul",1299.90,BRL,4006381333931|house-7,007,Saia,Cor=Azul,https://example.com/a.png,15601234567899=12,active\n'
+                 '0071,"=Saia; azul",1299.90,BRL,4006381333931|house-7,007,Saia,Cor=Azul,'
+                 'https://example.com/a.png,15601234567899=12,active\n'
                  'ham,Ham,24.90,BRL,,,,,,,active\ntea,Tea,,,0036000291452,,,,,,archived\n')
         assert chain.imports("items", items) == (3, 0, {})
         chain.run("location", "edit", "centro", "--time-zone", "America/Manaus")
@@ -79,7 +80,8 @@ def an_export_for_a_person_has_local_numbers_and_times_and_imports_again(cluster
         local = datetime.datetime.fromisoformat(exact).astimezone(zoneinfo.ZoneInfo("America/Manaus"))
         assert (moved["SKU"], moved["Tipo"], moved["Data e hora"]) == ('="0071"', "Recebimento", f"{local:%Y-%m-%d %H:%M:%S}"), moved
 
-        for language, price, on_hand, new_price, weight in (("en", "Price", "On hand", "26.00", "1.100"), ("pt-BR", "Preço", "Físico", "27,00", "1,050")):
+        edits = (("en", "Price", "On hand", "26.00", "1.100"), ("pt-BR", "Preço", "Físico", "27,00", "1,050"))
+        for language, price, on_hand, new_price, weight in edits:
             before = chain.exported("items", "sku", "title", "price", "barcodes", "state")
             products, stock = download(chain, "products?", language), download(chain, "levels?", language)
             count = len(records(products, language))
