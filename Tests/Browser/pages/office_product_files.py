@@ -1,5 +1,6 @@
 """One sheet of products, and the questions of the screen Files."""
 import pathlib
+import urllib.parse
 
 from playwright.sync_api import Page, expect
 
@@ -63,7 +64,7 @@ def office_files_take_one_sheet_of_products_and_ask_what_it_leaves_open(shop):
         page.get_by_label("Column with “Cost of a pack”").select_option("Price")
         answer(page)
         run_import(page)
-        assert "2.10" in page.request.get(page.url.partition("/office")[0] + "/v1/supplier-items?format=csv&consistency=linearizable").text()
+        assert "2.10" in page.request.get(urllib.parse.urljoin(page.url, "/v1/supplier-items?format=csv&consistency=linearizable")).text()
 
 
 @check

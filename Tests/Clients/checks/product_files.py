@@ -48,7 +48,8 @@ def one_sheet_gives_products_variants_stock_and_costs_once(cluster):
             "CAM-P": ("49.90", "BRL", "camiseta-basica", "Camiseta básica", "Cor=Branca|Tamanho=P", "", "Roupas"),
             "CAM-M": ("49.90", "BRL", "camiseta-basica", "Camiseta básica", "Cor=Branca|Tamanho=M", "", "Roupas"),
             "CASACO": ("1299.90", "BRL", "", "", "", "", "Roupas"), "QUEIJO": ("79.90", "BRL", "", "", "", "kg", "Frios")}
-        values = {("CAM-P", "centro"): 6000, ("CAM-P", "praia"): 4000, ("CAM-M", "praia"): 8000, ("CASACO", "centro"): 60000, ("QUEIJO", "centro"): 5000}
+        values = {("CAM-P", "centro"): 6000, ("CAM-P", "praia"): 4000, ("CAM-M", "praia"): 8000,
+                  ("CASACO", "centro"): 60000, ("QUEIJO", "centro"): 5000}
         assert chain.values() == values
 
         chain.run("stock", "sell", "CASACO@centro=1")
@@ -74,15 +75,19 @@ def one_sheet_gives_products_variants_stock_and_costs_once(cluster):
 def a_products_sheet_is_asked_about_before_anything_is_imported(cluster):
     with chain_of(cluster, "product-questions") as chain:
         sheet = "Nome;Preço;Centro;Depósito;Quiosque;NCM;Estoque mínimo\nBoné;1.500;1;2;3;6505;9\n"
-        assert questions(chain, "products", sheet) == [("stores", ["Depósito", "Quiosque"]), ("skus", []), ("decimal", []), ("currency", [])]
+        assert questions(chain, "products", sheet) == [
+            ("stores", ["Depósito", "Quiosque"]), ("skus", []), ("decimal", []), ("currency", [])]
         assert questions(chain, "products", "sku,name,Qty\nx,X,1\n") == [("location", [])]
         assert questions(chain, "products", "sku,name,Shelf price\nx,X,1.50\n") == [("column", ["Shelf price"])]
         assert items(chain) == {}
         answers = ("--map", "Depósito=stock:praia", "--map", "Quiosque=", "--make-skus", "--decimal", "comma", "--currency", "BRL")
         assert chain.imports("products", sheet, *answers) == (1, 0, {})
-        assert [(one["sku"], one["location"], one["after"]) for one in chain.effects["movements"]] == [("BONE", "centro", 1), ("BONE", "praia", 2)]
+        assert [(one["sku"], one["location"], one["after"]) for one in chain.effects["movements"]] == [
+            ("BONE", "centro", 1), ("BONE", "praia", 2)]
         assert chain.imports("products", "sku,name,Qty\nx,X,1\n", "--at", "Praia") == (1, 0, {}) and parts(chain) == [1, 1]
         assert chain.imports("products", "sku,name,Store,Qty\ny,Y,centro,1\ny,Y,praia,2\n") == (2, 0, {}) and parts(chain) == [1, 2]
+        template = chain.shop.of("manager").send("/v1/import-templates/products").body.decode()
+        assert chain.imports("products", template, "--at", "praia", "--currency", "BRL") == (2, 0, {}) and parts(chain) == [2, 2, 2]
 
         chain.imports("suppliers", "supplier,name,currency\nleaf,Leaf & Co,BRL\nfarm,Farm,BRL\n")
         assert questions(chain, "supplier-items", "sku,cost\ntea,2\n") == [("supplier", [])]
@@ -116,7 +121,8 @@ def made_skus_stay_the_same_and_take_over_no_other_item(cluster):
 def another_systems_export_is_imported_in_one_go(cluster):
     with chain_of(cluster, "product-export") as chain:
         export = ("Handle,Title,Option1 Name,Option1 Value,Variant SKU,Variant Inventory Qty,Variant Price,Cost per item,Status\n"
-                  "apron,Apron,Size,S,ap-s,5,9.00,4.00,active\napron,,,M,ap-m,2,9.00,4.50,\nsecret,Secret,Title,Default Title,secret,7,1.00,0.50,draft\n")
+                  "apron,Apron,Size,S,ap-s,5,9.00,4.00,active\napron,,,M,ap-m,2,9.00,4.50,\n"
+                  "secret,Secret,Title,Default Title,secret,7,1.00,0.50,draft\n")
         for expected in ((3, 0, {}), (0, 3, {})):
             assert chain.imports("products", export, "--at", "praia", "--currency", "EUR") == expected
         assert chain.report["omissions"]["drafts"] == 1 and "the same file" not in chain.report["understood"], chain.report

@@ -41,7 +41,9 @@ function chooser(label, choices, onChoice) {
  */
 const columnChooser = (name, columns, assign) => chooser(t("filesColumnWith", { field: fieldLabel(name) }),
   [...columns.map((column, index) => [String(index), column]), [NONE, t("filesNoneOfThese")]],
-  (value) => columns.forEach((column, index) => assign(column, String(index) === value ? name : "")));
+  (value) => {
+    for (const [index, column] of columns.entries()) assign(column, String(index) === value ? name : "");
+  });
 
 /**
  * @param {API.ImportQuestion} question

@@ -62,9 +62,10 @@ function explanation({ reason, field, flag, messages, values }, preview) {
   const subject = columns.length === 1 ? t("filesInColumn", { column: columns[0].name }) : hasText(`filesField_${name}`) && `${fieldLabel(name)}:`;
   const rule = flag === "--currency" ? t("importNoCurrency") : hasText(`importRule_${name}`) && t(`importRule_${name}`);
   const originals = messages.filter(presentable);
-  const examples = originals.length > 0 ? originals : values.length > 0 && [t("filesValues", { values: values.map((value) => `“${value}”`).join(", ") })];
+  const quoted = values.map((value) => `“${value}”`).join(", ");
+  const examples = originals.length === 0 && quoted ? [t("filesValues", { values: quoted })] : originals;
   return h("div", { class: "named" }, [subject, rule || rejection(reason)].filter(Boolean).join(" "),
-    examples && examples.map((text) => h("span", { class: "muted small" }, text)));
+    examples.map((text) => h("span", { class: "muted small" }, text)));
 }
 
 /**
