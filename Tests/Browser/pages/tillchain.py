@@ -84,7 +84,8 @@ def a_cashier_sells_but_sets_no_prices_or_costs(shop: Shop) -> None:
                 assert reply.status == status, (path, reply.text())
             log = pathlib.Path(cluster.nodes[0].directory, f"{place}.log").read_text()
             port = int(re.findall(r"rpc.address=[\d.]+:(\d+)", log)[0])
-            for command in (("offer", "set", f"{tea}@{place}", "--price", "0.01"), ("stock", "receive", f"{tea}@{place}=1", "--cost", f"{tea}=0.01")):
+            for command in (("offer", "set", f"{tea}@{place}", "--price", "0.01"),
+                            ("stock", "receive", f"{tea}@{place}=1", "--cost", f"{tea}=0.01")):
                 refused = estoque(*command, "--currency", "EUR", port=port, ESTOQUE_TOKEN=token)
                 assert refused.returncode != 0 and "ROLE" in refused.stdout + refused.stderr, refused
             assert estoque("stock", "receive", f"{tea}@{place}=1", port=port, ESTOQUE_TOKEN=token).returncode == 0

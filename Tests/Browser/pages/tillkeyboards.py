@@ -29,7 +29,8 @@ KEYBOARDS: dict[str, dict[str, list[Key]]] = {
         "\x1d": [("Dead", "BracketRight", CONTROL)]},
     "Portuguese": {
         "-": [("-", "Slash", 0)], "/": [("/", "Digit7", SHIFT)], "^": [("Dead", "Backslash", SHIFT), ("^", "Space", 0)],
-        "]": [*WINDOWS_ALT_GR, ("]", "Digit9", CONTROL | ALT)], "\x1d": [("Alt", "AltLeft", ALT), *((digit, f"Numpad{digit}", ALT) for digit in "029")]},
+        "]": [*WINDOWS_ALT_GR, ("]", "Digit9", CONTROL | ALT)],
+        "\x1d": [("Alt", "AltLeft", ALT), *((digit, f"Numpad{digit}", ALT) for digit in "029")]},
 }
 
 
@@ -41,7 +42,8 @@ def scan_on(page: Page, keyboard: str, text: str) -> None:
     browser, start = page.context.new_cdp_session(page), time.time()
     for number, (key, code, modifiers) in enumerate([*(key for sign in text for key in keys(sign)), ("Enter", "Enter", 0)]):
         event = {"key": key, "code": code, "modifiers": modifiers, "timestamp": start + number * 0.005}
-        browser.send("Input.dispatchKeyEvent", {"type": "keyDown", "text": key if len(key) == 1 and modifiers in (0, SHIFT) else "", **event})
+        typed = key if len(key) == 1 and modifiers in (0, SHIFT) else ""
+        browser.send("Input.dispatchKeyEvent", {"type": "keyDown", "text": typed, **event})
         browser.send("Input.dispatchKeyEvent", {"type": "keyUp", **event})
 
 

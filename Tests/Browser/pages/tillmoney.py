@@ -57,7 +57,8 @@ def a_split_payment_and_a_discount_on_one_line_add_up_everywhere(shop: Shop) -> 
         expect(page.locator(REFUSED)).to_contain_text("The parts add up to more than the total")
         Scanner(page).read(socks, socks)
         page.keyboard.press("F2")
-        expect(page.locator(DONE)).to_contain_text(re.compile(r"\(Jeans · 40\) -€30.00.*Total €200.00.*Pix €150.00.*Cash €100.00.*Change €50.00"))
+        expect(page.locator(DONE)).to_contain_text(re.compile(
+            r"\(Jeans · 40\) -€30.00.*Total €200.00.*Pix €150.00.*Cash €100.00.*Change €50.00"))
         number = page.locator(f"{DONE} .receipt").inner_text()
         payment = ledger_rows(shop, page, sku=jeans)[0]["fact"]["payment"]
         assert payment["discounts"] == [{"label": "damaged", "amount": 3000, "sku": jeans}], payment
@@ -83,7 +84,8 @@ def a_split_payment_and_a_discount_on_one_line_add_up_everywhere(shop: Shop) -> 
             page.keyboard.press("F2")
             expect(page.locator(DONE)).to_contain_text(re.compile("Total €14.00.*Voucher €4.00.*Card €10.00"))
             page.get_by_role("radio", name="Receipts").click()
-            expect(page.locator(".receipts .row")).to_have_text([re.compile(text) for text in ("Exchange +€14.00", "Return +-€35.00", "Sale +€200.00")])
+            listed = "Exchange +€14.00", "Return +-€35.00", "Sale +€200.00"
+            expect(page.locator(".receipts .row")).to_have_text([re.compile(text) for text in listed])
             page.reload()
             page.evaluate("window.print = () => {}")
             page.get_by_role("button", name=f"Print: {number}", exact=True).click()
@@ -107,7 +109,8 @@ def a_days_receipts_are_listed_page_by_page(shop: Shop) -> None:
     with till(shop, stock=40, timezone_id=NOON) as (page, tea, _):
         page.get_by_role("radio", name="Receipts").click()
         expect(page.locator("#view")).to_contain_text("No receipts on this day.")
-        payment = {"day": page.get_by_role("textbox", name="Date").input_value(), "currency": "EUR", "tenders": [{"label": "CARD", "amount": 350}]}
+        day = page.get_by_role("textbox", name="Date").input_value()
+        payment = {"day": day, "currency": "EUR", "tenders": [{"label": "CARD", "amount": 350}]}
         for count in range(22):
             sale = {"lines": [{"sku": tea, "quantity": 1}], "payment": payment}
             assert page.request.post(f"{page.url}v1/sales", data=sale, headers={"Idempotency-Key": f"sale-{count}"}).ok

@@ -49,7 +49,7 @@ export const titleOf = (sku) => itemName({ sku, ...known.get(sku) });
 
 /**
  * Looks up the items of a receipt that the till hasn't seen, so that it can name them.
- * @param {{lines: {sku: string}[], return?: {lines: {sku: string}[]}}} receipt
+ * @param {Record<string, any>} receipt
  */
 export const lookReceipt = (receipt) => lookAll(
   [...new Set([...receipt.lines, ...receipt.return?.lines ?? []].map(({ sku }) => sku))].filter((sku) => !known.has(sku)));

@@ -14,7 +14,8 @@ import { change, slip } from "./state.js";
  * @param {string} [complaint] The key of the text for an amount that isn't right.
  */
 export const amountField = (isRight, more, complaint = "tillBadAmount") => h("input", {
-  name: "amount", ...more, oninput: ({ target }) => target.setCustomValidity(isRight(target.value) ? "" : t(complaint)),
+  name: "amount", ...more,
+  oninput: (/** @type {{target: HTMLInputElement}} */ { target }) => target.setCustomValidity(isRight(target.value) ? "" : t(complaint)),
 });
 
 /** @type {(name: string, labels: string[], chosen?: string) => HTMLElement} */

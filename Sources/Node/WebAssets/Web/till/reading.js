@@ -59,5 +59,5 @@ export async function codeOfScan(readings) {
     return null;
   }
   remember(answer.kind);
-  return readings[answer.kind];
+  return readings[/** @type {Kind} */ (answer.kind)];
 }

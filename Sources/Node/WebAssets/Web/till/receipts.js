@@ -27,7 +27,7 @@ function receiptRow(receipt) {
   const amount = (kind === "RETURN" ? -1 : 1) * (sum(tenders) - change - sum(refunds)) || 0;
   const methods = [...tenders, ...refunds].filter(({ label }) => label !== EXCHANGE).map(({ label }) => labelled(label));
   const time = dateFormat({ timeStyle: "short", timeZone: knownZone(agent.status?.timeZone) }).format(new Date(receipt.time));
-  const products = lines.slice(0, PREVIEW).map((/** @type {Receipt} */ line) => lineText(line, titleOf(line.sku))).join(", ");
+  const products = lines.slice(0, PREVIEW).map((/** @type {import("./state.js").Line} */ line) => lineText(line, titleOf(line.sku))).join(", ");
   /** @type {(name: string, act: () => Promise<void>) => HTMLElement} */
   const button = (name, act) => h("button", {
     type: "button", class: "button", "aria-label": `${t(name)}: ${number}`, onclick: () => { home(); inTurn(act); },
@@ -52,7 +52,8 @@ export function receiptsView() {
   let asked = 0;
   /** @param {string | null} after */
   async function ask(after) {
-    const turn = asked += 1;
+    asked += 1;
+    const turn = asked;
     if (!after) {
       list.replaceChildren();
       older.hidden = true;

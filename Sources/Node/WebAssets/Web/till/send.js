@@ -117,7 +117,7 @@ async function deliver(more) {
       if (exchanged()) delete slip.parked.return;
       empty();
       told = takenOverView;
-    } else if (isCashier() && failure.problem.violations?.some(({ field }) => field === "lines.price")) {
+    } else if (isCashier() && failure.problem.violations?.some((/** @type {{field: string}} */ { field }) => field === "lines.price")) {
       Object.assign(slip, { request: null, body: null });
       await renewPrices();
       told = () => failed({ reason: "PRICE_CHANGED", problem: {} });
