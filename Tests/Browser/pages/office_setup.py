@@ -96,7 +96,8 @@ def office_settings_brand_the_pages_and_survive_a_restart(shop: Shop) -> None:
 
 @check
 def office_settings_take_the_place_of_the_storefront_file(shop: Shop) -> None:
-    with branded(shop, "--access", "roles", name="From the file", logo="mark.svg", imageHosts=["https://file.example"], delivery=False) as node:
+    in_file = {"name": "From the file", "logo": "mark.svg", "imageHosts": ["https://file.example"], "delivery": False}
+    with branded(shop, "--access", "roles", **in_file) as node:
         one = Office(shop, f"http://{node.staff}", node.token, node)
         with one.visit("/settings") as page:
             expect(page.get_by_label("Shop name")).to_have_value("From the file")

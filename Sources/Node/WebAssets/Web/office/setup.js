@@ -48,10 +48,10 @@ async function loadProgress(isShown) {
   // The search of the journal comes last, because it costs the most.
   isSetUp ||= hasProducts && (hasOrders.includes(true) || places.some(({ facts }) => facts > 0) || await hasAny("/v1/stock-movements", "movements", { kind: "SELL" }));
   if (isSetUp && !isShown) return null;
-  const [access] = await Promise.all([may("changeAccess") && read("/v1/access"), loadLocations()]);
+  const [access] = await Promise.all([may("changeAccess") ? read("/v1/access") : null, loadLocations()]);
   return {
     isSetUp, hasSettings: Boolean(session.settings.currency && session.settings.timeZone), hasLocations: places.length > 0, hasProducts,
-    hasTill: places.some(({ connected }) => connected !== null), hasPeople: access && access.enforced,
+    hasTill: places.some(({ connected }) => connected !== null), hasPeople: Boolean(access?.enforced),
     withoutTill: places.filter(lacksTill).slice(0, STORES_OFFERED + 1).map(({ location, name }) => ({ location, name: name || location })),
   };
 }
