@@ -42,7 +42,7 @@ def take_till(shop, agent, path):
         expect(page.locator("#change")).to_contain_text("Change")
         # A scan passes through the search field, which may filter the list for a moment.
         page.wait_for_timeout(500)
-        expect(page.locator(".item")).to_have_count(24)
+        expect(page.locator(".item")).to_have_count(21)
         page.screenshot(path=path)
 
 

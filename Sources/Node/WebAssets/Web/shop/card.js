@@ -9,7 +9,7 @@ import { productPicture, swatch } from "./pictures.js";
 import { shelf, stockLine } from "./stock.js";
 import { isOnOffer, productTitle } from "./variants.js";
 
-/** @typedef {import("./variants.js").Variant & { price?: API.Price | null }} Item */
+/** @typedef {import("./variants.js").Variant & { price?: API.Price | null, unit?: string, decimals?: number }} Item */
 
 const SWATCHES_MAX = 6;
 

@@ -70,7 +70,7 @@ export function checkout(run, quote, onPrices) {
   function checkedField(key, control, isValid, advice) {
     const message = h("p", { class: "field-error", id: `${control.id}-error` });
     /** @param {boolean} isWrong */
-    const mark = (isWrong) => { say(message, isWrong ? advice : ""); control.ariaInvalid = String(isWrong); };
+    const mark = (isWrong) => { say(message, isWrong ? advice : ""); control.setAttribute("aria-invalid", String(isWrong)); };
     control.setAttribute("aria-describedby", message.id);
     control.addEventListener("invalid", (event) => {
       // The browser's own bubble would cover the message. Without the bubble, the field doesn't get the focus by itself.
