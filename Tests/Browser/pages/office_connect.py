@@ -32,7 +32,8 @@ def a_till_connects_by_one_command_and_still_sells_once_roles_are_on(shop):
             cashier = take_token(page)
             assert o.request("/v1/reports/stock-value", token=cashier)[0] == 403
 
-            eventually(lambda: sell(till, "tea") == "UNAUTHENTICATED", 30, "the till asks who sells")
+            # Polling with a real item would sell it out before the grants arrive.
+            eventually(lambda: sell(till, "unknown") == "UNAUTHENTICATED", 30, "the till asks who sells")
             eventually(lambda: sell(till, "tea", cashier) == "", 30, "the cashier sells")
             before = o.level("lisbon", "tea")["onHand"]
             assert sell(till, "tea", cashier) == ""

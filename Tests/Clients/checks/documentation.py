@@ -48,6 +48,7 @@ NOT_RUN = {
     ("docs/feeds.md", ""): "needs a connector; feeds.py and webhooks.py run these commands",
     ("docs/webhooks.md", ""): "needs an endpoint; feeds.py and webhooks.py run these commands",
     ("docs/moving-a-chain.md", "old-system.csv"): "needs another system's export; feeds.py compares one",
+    ("docs/other-systems.md", "export.csv"): "needs another system's export; product_files.py imports some",
     ("docs/install.md", "cluster/package"): "builds a release",
     ("docs/rules.md", "./cluster/test"): "builds the project",
     ("docs/running.md", "--data /var/lib/estoque"): "uses a server's paths and addresses",

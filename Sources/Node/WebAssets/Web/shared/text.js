@@ -180,7 +180,7 @@ async function switchTo(tag) {
 /** Translates the page, and fills the switch with a button for each language. */
 export function startLanguage() {
   document.querySelector(".language").append(...[...LANGUAGES].map(([tag, name]) => h("button", {
-    type: "button", lang: tag, "data-language": tag, "aria-label": name, onclick: () => switchTo(tag),
+    type: "button", lang: tag, "data-language": tag, "aria-label": `${name} (${primary(tag).toUpperCase()})`, onclick: () => switchTo(tag),
   }, primary(tag).toUpperCase())));
   translateDocument();
 }
