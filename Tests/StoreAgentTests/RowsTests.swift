@@ -90,7 +90,9 @@ struct RowsTests {
                     == memory.records(kind, after: "N3", limit: 2)
             )
         }
-        for text in ["", "tea", "N1", "TEA green", "ä", "%", "pot black tea"] {
+        for text in [
+            "", "tea", "N1", "TEA green", "ä", "ao", "grêen", "%", "*", "?", "[t]", "pot black tea",
+        ] {
             for (name, count, limit) in [(nil, 100, 5), (nil, 2, 2), ("N1", 3, 2)] {
                 #expect(
                     try file.items(matching: text, after: name, among: count, limit: limit)

@@ -149,7 +149,7 @@ struct ServiceTests {
             #expect(isDone(try await service.setPrice(tea, price, id: id("6"))))
             #expect(try await service.stock(tea)?.price == price)
             #expect(
-                try await service.items(matching: "green", limit: 50, groupsVariants: false).count
+                try await service.items(matching: "grêen", limit: 50, groupsVariants: false).count
                     == 1
             )
             #expect(try await service.pickUps(after: nil, limit: 100, where: { _ in true }).isEmpty)

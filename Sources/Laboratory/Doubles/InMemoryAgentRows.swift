@@ -52,7 +52,7 @@ package struct InMemoryAgentRows: AgentRows, Equatable, Sendable {
         let words = AgentSearch.words(text)
         let part = items(after: name, limit: count)
         let found = part.filter { item in
-            let title = AgentSearch.text(item)
+            let title = AgentSearch.withoutAccents(AgentSearch.text(item))
             return item.firstSKU.text.hasPrefix(text) || words.allSatisfy { title.contains($0) }
         }
         return AgentSearch.Found(

@@ -48,7 +48,7 @@ def staff_bring_in_files_see_what_would_change_and_then_do_it(shop):
         assert_accessible(page, "import")
         upload(page, "locations", "lojas.csv", "id;nome\nlisbon;Lisboa, Belém\n", encoding="cp1252")
         expect(page.locator(".notice")).to_contain_text("Choose its encoding below")
-        page.get_by_label("Text encoding").select_option("Windows-1252")
+        expect(page.get_by_label("Text encoding")).to_have_value("Windows-1252")
         check_again(page, {})
         expect(page.locator(".mapping")).to_contain_text("Lisboa, Belém")
         do(page)

@@ -72,7 +72,7 @@ def office_files_say_in_portuguese_why_values_are_not_used(shop):
     with office(shop) as o, o.visit("/files", locale="pt-BR") as page:
         upload(page, "locations", "lojas.csv", "Código;Nome;Horário;Gerente\na;A;de manhã;Ana\nb;B;à tarde;Rui\nc;C;;Eva\n")
         expect(row(page, "line-2")).to_contain_text("Coluna “Horário”: Não foi possível ler o horário.")
-        expect(row(page, "column-3")).to_contain_text("este título não foi reconhecido")
+        expect(row(page, "column-3")).to_contain_text("não tem uma coluna com este título")
         upload(page, "items", "precos.csv", "Código;Nome;Preço\nx;X;1,50\ny;Y;2,50\nz;Z;abc\n")
         expect(row(page, "line-4")).to_contain_text("“abc”")
         look(shop, page, "office-files-currency-pt")

@@ -45,6 +45,7 @@ def write_documents(o: Office) -> None:
 #: What staff type, the only match, and the heading of its page.
 AT_PORTO = [
     ("PORTO-270110-0007", "Receipt porto-270110-0007", "Receipt porto-270110-0007"), ("nf 8812", "Delivery note NF-8812", "Delivery no."),
+    ("270110-0007", "Receipt porto-270110-0007", "Receipt porto-270110-0007"),
     ("8812", "Delivery note NF-8812", "Delivery no."), ("t-77", "Transfer T-77", "Transfer T-77"),
     ("GR 5", "Transfer GR-5", "Transfer T-77"),
     ("po 1", "Purchase order PO1", "Purchase order PO1"), ("NF-e 000.004.410", "Invoice 4410, of PO1", "Purchase order PO1"),

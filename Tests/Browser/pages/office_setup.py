@@ -177,6 +177,17 @@ def office_stores_are_added_edited_closed_and_reopened(shop: Shop) -> None:
         row(page, "porto").get_by_role("button", name="Edit").click()
         page.get_by_role("button", name="Close this location").click()
         assert_refused(page, "Close this location", "Porto still has stock")
+        stock = {level["sku"]: level["sellable"] for level in one.get("/v1/levels?location=porto&filter=in_stock")["levels"]}
+        page.get_by_role("link", name="Transfer its stock").click()
+        page.get_by_label("To", exact=True).select_option("depot")
+        page.get_by_role("button", name="Add all of the source’s stock").click()
+        expect(page.locator("main tbody tr")).to_have_count(len(stock))
+        page.get_by_role("button", name="Create transfer").click()
+        expect(page.get_by_role("button", name="Ship")).to_be_visible()
+        [transfer] = one.get("/v1/transfers?consistency=linearizable")["transfers"]
+        assert {line["sku"]: line["requested"] for line in transfer["lines"]} == stock != {}
+        one.open(page, "")
+        expect(page.locator('.task[data-key="transfersToShip"] li a')).to_have_text(["Porto → Central depot"])
 
 
 @check

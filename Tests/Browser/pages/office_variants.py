@@ -137,7 +137,7 @@ def office_variants_add_up_in_the_grid_and_in_reports(shop):
         expect(cell(page, "group cam", "Change")).to_have_text("+150%")
         expect(cell(page, "meia", "Change")).to_have_text("-100%")
         expect(figure(page, "Net sales")).to_have_text(["R$544.10", "+67.9% · was R$324.10"])
-        expect(figure(page, "Average sale").first).to_have_text("R$136.03")
+        expect(figure(page, "Average sale, before refunds").first).to_have_text("R$136.03")
         expect(page.locator(".comparison")).to_contain_text("isn’t over yet")
         one.assert_well_made(page, "variants-best-sellers")
         page.get_by_label("Group by").select_option(label="Tamanho")

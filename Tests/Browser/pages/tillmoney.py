@@ -119,3 +119,32 @@ def a_days_receipts_are_listed_page_by_page(shop: Shop) -> None:
         page.get_by_role("button", name="Show older receipts").click()
         expect(page.locator(".receipts .muted")).to_have_text([re.compile(f"-{counter} · Card$") for counter in range(22, 0, -1)])
         expect(page.get_by_role("button", name="Show older receipts")).to_be_hidden()
+
+
+@check
+def the_till_takes_names_amounts_and_clicks_as_people_give_them(shop: Shop) -> None:
+    with till(shop) as (page, _, place):
+        coat, _ = goods(shop, page, place, "Calça de couro", 132980, 5)
+        page.locator("#query").fill("calca couro")
+        page.locator(f'.item[data-sku="{coat}"]').click()
+        split(page, "1,000", "CARD", "CASH")
+        page.locator("#cash").fill("400")
+        expect(page.locator("#change")).to_contain_text("€70.20")
+
+        # The second click of a double click lands on whatever the closed dialog has uncovered.
+        page.keyboard.press("F8")
+        page.get_by_role("dialog").get_by_role("button", name="Cancel").click()
+        voucher = page.get_by_role("radio", name="Voucher")
+        box = voucher.bounding_box()
+        page.mouse.move(box["x"] + box["width"] / 2, box["y"] + box["height"] / 2)
+        page.mouse.down(click_count=2)
+        page.mouse.up(click_count=2)
+        expect(voucher).not_to_be_checked()
+        voucher.click()
+        expect(voucher).to_be_checked()
+
+        with page.expect_event("dialog") as asked:
+            page.close(run_before_unload=True)
+        assert asked.value.type == "beforeunload"
+        asked.value.dismiss()
+        expect(page.locator(".line")).to_have_count(1)

@@ -52,7 +52,7 @@ TWINS = {
     # Unlike Release and Confirm, these routes are for staff only, as Fulfill is.
     "/v1/reservations/{hold}/cancel": "Fulfill", "/v1/reservations/{hold}/confirm": "Fulfill",
     "/v1/conflicts/5-100000001-0-0/resolve": "ResolveConflict",
-    "/v1/access": "ListAccess", "/v1/access:grant": "SetAccess", "/v1/access:revoke": "SetAccess",
+    "/v1/access": "ListAccess", "/v1/access:grant": "SetAccess", "/v1/access:revoke": "SetAccess", "/v1/till-codes": "SetAccess",
 }
 DENIALS = ("UNAUTHENTICATED", "ROLE", "STORE_SCOPE")
 CHANNEL, READER = 4, 5

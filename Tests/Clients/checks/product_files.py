@@ -10,7 +10,7 @@ from checks.purchasing_files import Chain, chain_of
 SHEET = """Estoque de janeiro;;;;;;;;;
 Código;Nome;Cor;Tamanho;Preço (R$);Custo;Unidade;Categoria;Loja Centro;Estoque praia
 CAM-P;Camiseta básica;Branca;P;49,90;20,00;UN;Roupas;3;2
-CAM-M;Camiseta básica;Branca;M;49,90;20,00;UN;Roupas;-;4
+CAM-M;Camiseta básica;branca;M;49,90;20,00;UN;Roupas;-;4
 CASACO;Casaco;;;1.299,90;600;UN;Roupas;1;0
 QUEIJO;Queijo;;;79,90;40,00;KG;Frios;1,250;
 Total;;;;;;;;5,25;6

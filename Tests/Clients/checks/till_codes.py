@@ -77,7 +77,7 @@ def a_code_connects_one_agent_to_a_cluster_with_tls_and_roles(cluster):
             assert till.code == 1 and "this code is used" in till.said, till
         with run("first", code=None) as till:
             status = {"authorization": f"Bearer {cashier}"}
-            eventually(lambda: http_ask(till, "/v1/status", headers=status).json["connected"], 30, "the saved credentials work")
+            eventually(lambda: http_ask(till, "/v1/status", headers=status).json["state"] == "CONNECTED", 30, "the saved token works")
         try:
             for node in own.nodes:
                 node.stop()

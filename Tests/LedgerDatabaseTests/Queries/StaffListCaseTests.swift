@@ -137,8 +137,11 @@ struct StaffListCaseTests {
         #expect(try shop.reader.all(LocationList(only: .silent)).isEmpty)
         try shop.pass(days: 3)
         #expect(try shop.reader.all(TransferList(.overdue)).isEmpty)
+        let waiting = try shop.reader.all(TransferList(.toShip))
+        #expect(waiting.map(\.transfer.id) == [shipped, forgotten])
         try shop.send(.shipTransfer(ShipTransfer(transfer: shipped)))
         try shop.pass(days: 1)
+        #expect(try shop.reader.all(TransferList(.toShip)).isEmpty)
         #expect(try shop.reader.all(TransferList(.overdue)).map(\.transfer.id) == [forgotten])
         #expect(
             try shop.reader.all(LocationList(only: .silent)).map(\.site.location.id) == [

@@ -17,7 +17,8 @@ import Testing
     func `the model predicts every answer, and every command, refusal, conflict and step occurs`() {
         var coverage = Coverage()
         coverage.expectWholeLedger()
-        for seed in 1...24 as ClosedRange<UInt64> { coverage.add(check(seed)) }
+        // Few seeds waive the balance of an overpaid order, and 38 is one of them.
+        for seed in Array(1...24) + [38] as [UInt64] { coverage.add(check(seed)) }
         #expect(coverage.missing == [])
     }
 

@@ -60,9 +60,19 @@ package struct DocumentSearch: ListQuery {
                 )
             )
         }
+        for number in try wholeReceiptNumbers(context) { found += try receipts(number, context) }
         var seen: Set<[String]> = []
         let rows = found.filter { seen.insert([$0.kind.rawValue, $0.id, $0.number]).inserted }
         return context.page(Array(rows.sorted { $0.time > $1.time }.prefix(context.request.size)))
+    }
+
+    /// Returns each store's receipt number for a search that has only the day and the counter, such as `270109-3`.
+    private func wholeReceiptNumbers(_ context: ListContext) throws -> [Reference] {
+        guard let end = spellings.first(where: { $0.text.wholeMatch(of: /\d{6}-[\d.]+/) != nil })
+        else { return [] }
+        return try context.locations.compactMap {
+            Reference(try context.site($0).location.id.receiptPrefix + end.text)
+        }
     }
 
     private func receipts(_ number: Reference, _ context: ListContext) throws -> [Row] {

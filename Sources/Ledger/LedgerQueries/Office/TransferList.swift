@@ -11,6 +11,8 @@ package struct TransferList: ListQuery {
         case open
         /// Open, and unchanged for ``TransferList/overdueAfter``.
         case overdue
+        /// With units that one of the list's locations has yet to ship, and not overdue.
+        case toShip = "to_ship"
         case closed
         case all
     }
@@ -58,26 +60,32 @@ package struct TransferList: ListQuery {
             let key = statement.unsigned(0)
             guard !context.isFull(rows) else { return context.page(rows, next: [key]) }
             context.scansLeft -= 1
-            if state == .open || state == .overdue, reader.closedTransfers.contains(key) {
-                continue
-            }
+            if state != .closed, state != .all, reader.closedTransfers.contains(key) { continue }
             guard let (newest, times) = try context.document(createdBy: key),
                 case .transfer(let transfer) = newest.document
             else { continue }
             context.decodesLeft -= transfer.lines.count
             if !transfer.isOpen { reader.closedTransfers.insert(key) }
             guard context.covers(transfer.from) || context.covers(transfer.to),
-                selects(transfer, times, at: context.now)
+                selects(transfer, times, context)
             else { continue }
             rows.append(try row(transfer, times, context))
         }
         return context.page(rows)
     }
 
-    private func selects(_ transfer: Transfer, _ times: DocumentTimes, at now: LogTime) -> Bool {
+    private func selects(
+        _ transfer: Transfer,
+        _ times: DocumentTimes,
+        _ context: ListContext
+    ) -> Bool {
         switch state {
         case .open: transfer.isOpen
-        case .overdue: Self.isOverdue(transfer, times, at: now)
+        case .overdue: Self.isOverdue(transfer, times, at: context.now)
+        case .toShip:
+            transfer.isOpen && context.covers(transfer.from)
+                && transfer.lines.contains { $0.unshipped > 0 }
+                && !Self.isOverdue(transfer, times, at: context.now)
         case .closed: !transfer.isOpen
         case .all: true
         }

@@ -275,6 +275,7 @@ extension OpenAPI {
         "moneyOwed": part(ListTable.orders.schemaName),
         "orders": part(ListTable.orders.schemaName),
         "overdueTransfers": part(ListTable.transfers.schemaName),
+        "transfersToShip": part(ListTable.transfers.schemaName),
         "latePurchases": part(ListTable.purchaseOrders.schemaName),
         "atMinimum": part(ListTable.levels.schemaName),
         "soldOut": part(ListTable.levels.schemaName), "time": ref("Time"),

@@ -75,6 +75,7 @@ extension StaffCall {
             "moneyOwed": try await part(OrderList(.only(.owed)), .orders),
             "orders": try await part(OrderList(.open), .orders),
             "overdueTransfers": try await part(TransferList(.overdue), .transfers),
+            "transfersToShip": try await part(TransferList(.toShip), .transfers),
             "latePurchases": try await part(LatePurchaseOrderList.now, .purchaseOrders),
             "atMinimum": try await part(LevelList(filter: .atMinimum), .levels),
             "soldOut": try await part(LevelList(filter: .soldOut), .levels),

@@ -7,6 +7,7 @@ import ProcessSupport
 /// 2. A variant that the ledger has keeps its SKU, even if the rows that shared its code are missing or new.
 /// 3. A made SKU never takes over another item of the ledger.
 /// 4. Rows with options form a product by their reference, or else by their shared code, or else by their name.
+/// 5. A product's options that differ only in case or accents get the spelling of their first row.
 struct SheetItems: Sendable {
     /// The cells that a row has as a line of an items file.
     struct Entry: Sendable {
@@ -67,6 +68,7 @@ struct SheetItems: Sendable {
             }
         }
         groupByName(&planned)
+        Self.unifySpellings(&planned)
         for (row, entry) in planned where !entry.product.isEmpty {
             names[entry.product, default: []].append(row.name)
         }
@@ -115,6 +117,18 @@ struct SheetItems: Sendable {
             let common = name.isEmpty ? "" : own.filter { !$0.isEmpty }.min() ?? name.lowercased()
             for (index, product) in zip(indexes, own) {
                 planned[index].entry.product = product.isEmpty ? common : product
+            }
+        }
+    }
+
+    private static func unifySpellings(_ planned: inout [(row: SheetRow, entry: Entry)]) {
+        var spellings: [[String]: Attribute] = [:]
+        for (index, (_, entry)) in planned.enumerated() where !entry.product.isEmpty {
+            planned[index].entry.options = entry.options.map { option in
+                let key = [entry.product, option.name, MadeSKU.folded(option.value)]
+                let first = spellings[key] ?? option
+                spellings[key] = first
+                return first
             }
         }
     }

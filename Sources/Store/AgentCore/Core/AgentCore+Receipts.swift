@@ -2,9 +2,7 @@ package import Ledger
 
 /// Short receipt numbers, which consist of the store, the day and a counter.
 extension AgentCore {
-    private var shopPrefix: String { "\(head.location.text.prefix(32))-" }
-
-    func receiptPrefix(of day: String) -> String { "\(shopPrefix)\(day)-" }
+    func receiptPrefix(of day: String) -> String { "\(head.location.receiptPrefix)\(day)-" }
 
     /// A replacement database counts from 1 again, so its numbers end in its first epoch to stay unique.
     private func receiptNumber(_ counter: Int64, of day: String) -> String {
@@ -43,7 +41,9 @@ extension AgentCore {
 
     /// Frees the number of a refused return, unless a later number is in use.
     mutating func giveBack(receiptNumber name: Reference) throws(Rows.Failure) {
-        let parts = name.text.dropFirst(shopPrefix.count).split { $0 == "-" || $0 == "." }
+        let parts = name.text.dropFirst(head.location.receiptPrefix.count).split {
+            $0 == "-" || $0 == "."
+        }
         guard parts.count >= 2, let counter = Int64(parts[1]) else { return }
         let key = AgentKey(.receipt, String(parts[0]))
         if try number(key) == counter { staged.set(.number(counter - 1), key) }
@@ -54,7 +54,9 @@ extension AgentCore {
     /// Returns nil if the receipt is another store's or too old.
     package mutating func receipt(named name: SaleID) throws(Rows.Failure) -> TillReceipt? {
         if let row = try staged.fact(selling: name) { return row.till?.receipt }
-        let whole = name.text.hasPrefix(shopPrefix) ? name.text : shopPrefix + name.text
+        let whole =
+            name.text.hasPrefix(head.location.receiptPrefix)
+            ? name.text : head.location.receiptPrefix + name.text
         return try receipt(at: number(AgentKey(.receipt, whole)))
     }
 

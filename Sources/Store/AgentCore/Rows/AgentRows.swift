@@ -21,7 +21,7 @@ package protocol AgentRows {
 
     /// Searches the next `count` mirrored items after `name`, and returns at most `limit` matches in SKU order.
     ///
-    /// An item matches if its search text contains all the words, or if its SKU begins with the text.
+    /// An item matches if its search text contains all the words, with any accents, or if its SKU begins with the text.
     mutating func items(
         matching text: String,
         after name: String?,

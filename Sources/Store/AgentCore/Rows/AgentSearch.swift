@@ -46,8 +46,21 @@ package enum AgentSearch {
         }
     }
 
-    /// Splits a query into lower-case words.
+    /// Splits a query into lower-case words without accents.
     package static func words(_ text: String) -> [String] {
-        text.lowercased().split(separator: " ").prefix(wordsMax).map(String.init)
+        withoutAccents(text.lowercased()).split(separator: " ").prefix(wordsMax).map(String.init)
     }
+
+    package static func withoutAccents(_ text: String) -> String {
+        String(text.map { letter in spellings(of: letter).first ?? letter })
+    }
+
+    /// Returns a lower-case letter without an accent, and then with each accent that a search ignores.
+    package static func spellings(of letter: Character) -> String {
+        accented.first { $0.contains(letter) } ?? String(letter)
+    }
+
+    private static let accented = [
+        "aáàâãäå", "cç", "eéèêë", "iíìîï", "nñ", "oóòôõö", "uúùûü", "yýÿ",
+    ]
 }

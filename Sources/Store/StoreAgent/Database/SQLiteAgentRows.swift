@@ -110,7 +110,7 @@ package struct SQLiteAgentRows: AgentRows {
     ) throws(DatabaseError) -> AgentSearch.Found {
         let words = AgentSearch.words(text)
         let isInTitle = words.indices.map {
-            " AND instr(label, ?\($0 + 4)) BETWEEN 1 AND instr(label || char(10), char(10))"
+            " AND substr(label, 1, instr(label || char(10), char(10)) - 1) GLOB ?\($0 + 4)"
         }
         let statement = try connection.prepare(
             """
@@ -121,7 +121,9 @@ package struct SQLiteAgentRows: AgentRows {
         statement.bind(1, Int64(AgentKey.Kind.item.rawValue))
         statement.bind(2, name ?? "")
         statement.bind(3, text)
-        for (index, word) in words.enumerated() { statement.bind(Int32(index) + 4, word) }
+        for (index, word) in words.enumerated() {
+            statement.bind(Int32(index) + 4, Self.pattern(containing: word))
+        }
         var items: [Item] = []
         for _ in 0..<count {
             guard try statement.step() else { return AgentSearch.Found(items: items, last: nil) }
@@ -132,6 +134,15 @@ package struct SQLiteAgentRows: AgentRows {
             if items.count >= limit { return AgentSearch.Found(items: items, last: nil) }
         }
         return AgentSearch.Found(items: items, last: statement.text(0))
+    }
+
+    /// Returns the GLOB pattern of the texts that contain a word with any accents.
+    private static func pattern(containing word: String) -> String {
+        let letters = word.map(AgentSearch.spellings).map { spellings in
+            spellings.count > 1 || ["*", "?", "["].contains(spellings)
+                ? "[\(spellings)]" : spellings
+        }
+        return "*\(letters.joined())*"
     }
 
     package func fact(_ sequence: UInt64) throws(DatabaseError) -> OutboxRow? {

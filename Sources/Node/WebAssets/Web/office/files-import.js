@@ -41,12 +41,14 @@ const progress = (job) => card(null,
  * Returns why a check or an import stopped, in the reader's language, if no question says so.
  * @param {API.Import} job
  */
-function problem({ phase, name, message: original = "" }) {
+function problem({ phase, kind, name, message: original = "" }) {
   // The server names the file by the path of its own copy.
   const message = original.replace(/\S*\/imports\/[\w-]+\/file(\.\w+)?/g, () => name);
   if (phase === "stopped") return [t("importStopped"), presentable(message)].filter(Boolean).join(" ");
   if (phase !== "asks") return null;
-  return message.includes("--map") ? t("filesMatchColumns") : [t("importAskOther"), presentable(message)].filter(Boolean).join("\n\n");
+  if (message.includes("--map")) return t("filesMatchColumns");
+  const otherKind = kind !== "stock" && t("filesOtherKind", { kind: named(`importKind_${kind}`), stock: t("importKind_stock") });
+  return [t("importAskOther"), otherKind, presentable(message)].filter(Boolean).join("\n\n");
 }
 
 /**
@@ -134,6 +136,7 @@ export function showImport(view, id) {
     const reading = job.phase === "checked" || job.phase === "asks" ? readingForms(upload, (options) => start(url(`${path}/check`, options))) : null;
     const nextStep = [
       job.phase === "checked" && (count > 0 ? importForm(t("importDo", { count })) : h("p", {}, t("importNothing"))),
+      job.phase === "asks" && h("div", { class: "actions" }, link(back[0], t("filesAnother"), "button")),
       job.phase === "stopped" && importForm(t("importGoOn")),
       job.phase === "imported" && h("div", { class: "actions" },
         link(`/office/${SCREENS[job.kind]}`, t(`filesSee_${SCREENS[job.kind]}`), "button primary"), link(back[0], t("filesAnother"), "button")),

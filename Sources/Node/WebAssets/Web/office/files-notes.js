@@ -2,10 +2,15 @@
 // Only the reasons and the field names are stable, so nothing here depends on the wording of a message.
 import { formatQuantity } from "../shared/measure.js";
 import { reasonLabel } from "../shared/reasons.js";
-import { hasText, named, t } from "../shared/text.js";
+import { hasText, named, number, t } from "../shared/text.js";
 
 /** The fields whose values are fixed words, not the shop's own data. */
 const ENUMERATED = ["state", "kind", "online"];
+
+const AMOUNT = /\b(\d+(?:\.(\d+))?) ([A-Z]{3})\b/g;
+
+/** @type {(match: string, amount: string, decimals: string | undefined, currency: string) => string} */
+const localAmount = (_, amount, decimals, currency) => number(amount, { style: "currency", currency, minimumFractionDigits: decimals?.length ?? 0 });
 
 /**
  * Returns why a line was refused.
@@ -22,6 +27,7 @@ export function changeText(change) {
   const [field] = change.split(" ", 1);
   const values = change.slice(field.length + 1);
   if (field === "options") return `${t("importField_options")}: ${values.replaceAll("=", " ").replaceAll("|", ", ")}`;
+  if (/^(price|cost|unit_cost)$/.test(field)) return `${named(`importField_${field}`, "importFieldOther")}: ${values.replace(AMOUNT, localAmount)}`;
   const shown = ENUMERATED.includes(field) ? values.replace(/\w+/g, (word) => named(`importValue_${word.toLowerCase()}`)) : values;
   return `${named(`importField_${field}`, "importFieldOther")}: ${shown}`;
 }

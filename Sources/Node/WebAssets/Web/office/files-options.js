@@ -36,8 +36,9 @@ export function optionFields({ kind, name, wishes, message, report }, suppliers)
    * @param {string} option
    * @param {string} label
    * @param {string[][]} choices
+   * @param {string} [proposed]
    */
-  const choice = (option, label, choices) => field(label, select(option, choices, { value: wishes[option] }));
+  const choice = (option, label, choices, proposed) => field(label, select(option, choices, { value: wishes[option] || proposed }));
   const isSpread = kind === "stock" || kind === "offers";
   const isWorkbook = /\.xlsx$/i.test(name);
   const isHistoryShort = wishes.acceptShortHistory || message?.includes("--accept-short-history") || report?.lines?.refusedByReason.HISTORY_DROPPED;
@@ -53,7 +54,8 @@ export function optionFields({ kind, name, wishes, message, report }, suppliers)
     place: kind === "purchase-orders" && flag("place", t("filesPlace")),
     sheet: isWorkbook && text("sheet", t("importSheet")),
     encoding: !isWorkbook
-      && choice("encoding", t("importEncoding"), [["", t("importUTF8")], ["Windows-1252", t("importWindows1252")], ["UTF-16", t("importUTF16")]]),
+      && choice("encoding", t("importEncoding"), [["", t("importUTF8")], ["Windows-1252", t("importWindows1252")], ["UTF-16", t("importUTF16")]],
+        message?.includes("--encoding") ? "Windows-1252" : undefined),
     delivery: kind === "stock" && text("delivery", t("importDelivery")),
     continue: kind === "stock" && flag("continue", t("importContinue")),
     clearEmpty: kind !== "stock" && flag("clearEmpty", t("importClearEmpty")),

@@ -36,7 +36,9 @@ export function lineCounts({ lines, parts, dryRun }) {
 export function omissions(report, preview) {
   const unused = (preview?.columns ?? []).filter((column, index) => column.unused && column.unused !== "shown" && preview.rows.some((row) => row[index]));
   const names = unused.slice(0, 8).map(({ name }) => name || t("filesUnnamed")).join(", ") + (unused.length > 8 ? " …" : "");
+  const [counted, book] = ["counted", "book"].map((name) => preview?.columns.find(({ field }) => field === name)?.name);
   return [
+    ...(counted && book && report.lines?.passedOver > 0 ? [t("filesOnlyCounted", { counted, book })] : []),
     ...Object.entries(report.omissions ?? {}).filter(([, count]) => count > 0).map(([reason, count]) => t(`importOmitted_${reason}`, { count })),
     ...(report.parts?.costs?.passedOver > 0 ? [t("importCostsPassedOver")] : []),
     ...(unused.length > 0 ? [t("filesUnusedColumns", { count: unused.length, names })] : []),

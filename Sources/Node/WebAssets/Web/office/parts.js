@@ -86,8 +86,8 @@ const formatted = (value) => (typeof value === "number" ? number(value) : value)
 /** @param {([string, unknown] | false | null)[]} pairs Labels and values. */
 export const facts = (pairs) => h("dl", { class: "facts" }, pairs.map((pair) => pair && h("div", {}, h("dt", {}, pair[0]), h("dd", {}, formatted(pair[1])))));
 
-/** @param {[string, unknown][]} pairs Labels and values, shown as large figures. */
-export const figures = (pairs) => h("dl", { class: "figures" }, pairs.map(([label, value]) => h("div", {}, h("dt", {}, label), h("dd", { class: "number" }, formatted(value)))));
+/** @param {([string, unknown] | false)[]} pairs Labels and values, shown as large figures. */
+export const figures = (pairs) => h("dl", { class: "figures" }, pairs.map((pair) => pair && h("div", {}, h("dt", {}, pair[0]), h("dd", { class: "number" }, formatted(pair[1])))));
 
 /**
  * Returns links that switch between the parts of a screen.

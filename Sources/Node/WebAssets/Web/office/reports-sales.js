@@ -76,6 +76,10 @@ export function sales(answer, view, preferred) {
   const format = (amount) => (measure === "units" ? formatQuantity(amount, total) : money({ amount, currency: measure }));
   /** @param {Omit<API.SalesFigures, "sales">} row The total has a unit only if the whole report is about one measured product. */
   const value = (row) => (measure !== "units" ? netIn(row, measure) : isMeasured(total) ? row.quantity - row.returnedQuantity : row.units - row.returnedUnits);
+  /** @param {any} row A measured product's row is compared by its quantity, although the chart counts its lines. */
+  const compared = (row) => (measure === "units" && isMeasured(row) ? row.quantity - row.returnedQuantity : value(row));
+  /** @param {any} row */
+  const comparedText = (row) => (measure === "units" ? formatQuantity(compared(row), row) : format(value(row)));
   const isOverTime = by === "day" || by === "month";
   // A month's days, moved back by the period's length, are no month that a reader knows.
   const isCompared = by !== "month" && hasPrevious(answer);
@@ -103,7 +107,7 @@ export function sales(answer, view, preferred) {
         total.returnedUnits > 0 && { label: t("reportsReturned"), kind: "number", cell: returned },
         ...(/** @type {const} */ (["discounts", "refunds"])).map((kind) => total.money.some((one) => one[kind] !== 0)
           && /** @type {Column} */ ({ label: t(`reportsMoney_${kind}`), kind: "number", cell: (row) => amounts(row, kind) })),
-        ...isCompared ? comparedColumns(answer, { label, show: (row) => format(value(row)), value }) : [],
+        ...isCompared ? comparedColumns(answer, { label, show: comparedText, value: compared }) : [],
       ],
     }),
   };

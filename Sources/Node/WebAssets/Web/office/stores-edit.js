@@ -1,9 +1,9 @@
 // The forms that add, edit, close and reopen a store or a warehouse.
 import { h } from "../shared/dom.js";
 import { t } from "../shared/text.js";
-import { allLocations, loadLocations, locationName, session } from "./data.js";
+import { allLocations, loadLocations, locationName, session, url } from "./data.js";
 import { checkbox, dialog, field, input, Invalid, select } from "./forms.js";
-import { button } from "./parts.js";
+import { button, link } from "./parts.js";
 import { browserZone, zoneSelect } from "./settings-fields.js";
 import { write } from "./write.js";
 
@@ -179,6 +179,9 @@ function closeStore(store, editor) {
   const name = { store: locationName(store.location) };
   dialog({
     title: t("storesCloseTitle", name), lead: t("storesCloseLead"), submit: t("storesClose"), isDangerous: true,
+    body: h("ul", {},
+      h("li", {}, link(url("/office/stock", { location: store.location }), t("storesSeeStock"))),
+      h("li", {}, link(url("/office/transfers", { new: 1, from: store.location }), t("storesTransferStock")))),
     action: async () => {
       await update(store, { state: "CLOSED" }).catch((failure) => {
         throw failure.reason === "STOCK_REMAINS" ? new Invalid(t("storesStockRemains", name)) : failure;

@@ -5,7 +5,7 @@ import { h } from "../shared/dom.js";
 import { formatQuantity, wholeUnit } from "../shared/measure.js";
 import { exactPackCost, supplierLink } from "./buying.js";
 import { exactCostField, unitCostCell } from "./cost-fields.js";
-import { may, read, readRows, url } from "./data.js";
+import { may, read, readRows, session, url } from "./data.js";
 import { dialog, field, input, Invalid, productPicker } from "./forms.js";
 import { productName, titleOf } from "./lines.js";
 import { button, card, emptyState, facts, link, productCell } from "./parts.js";
@@ -30,7 +30,7 @@ function editSupplier(known) {
       field(t("supplierTaxId"), input("taxId", { maxlength: 32, value: known?.taxId }), t("supplierTaxIdHint")),
       field(t("supplierContact"), input("contact", { maxlength: 200, value: known?.contact })),
       h("div", { class: "row" },
-        field(t("supplierCurrency"), input("currency", { required: true, pattern: "[A-Za-z]{3}", maxlength: 3, placeholder: "BRL", value: known?.currency })),
+        field(t("supplierCurrency"), input("currency", { required: true, pattern: "[A-Za-z]{3}", maxlength: 3, value: known?.currency ?? session.settings.currency })),
         field(t("supplierLeadDays"), numberInput("leadDays", { min: 0, max: 730, value: known?.leadDays ?? 7 }))),
       field(t("supplierTolerance"), numberInput("tolerance", { min: 0, max: 100, value: known?.tolerance ?? 0 }), t("supplierToleranceHint")),
     ],

@@ -22,6 +22,9 @@ const CONFLICT_TITLES = new Map([
  */
 const orderRow = (order, note) => [`/office/orders/${segment(order.reservation)}`, [order.order ?? order.reservation, order.recipientName].filter(Boolean).join(" · "), note];
 
+/** @param {API.ListedTransfer} transfer */
+const transferRow = ({ transfer, from, to, changedAt }) => [`/office/transfers/${segment(transfer)}`, `${locationName(from)} → ${locationName(to)}`, ago(changedAt)];
+
 /**
  * The sections of `/v1/attention`, the most urgent first. `row` returns a link's target, its text and a note.
  * @type {{ name: Exclude<keyof API.Attention, "time" | "position">, tone: import("./parts.js").Tone, href: string, row: (row: any) => string[] }[]}
@@ -40,8 +43,8 @@ const TASKS = [
     order, [order.state === "REQUESTED" && t("orderRequested"), ago(order.createdAt)].filter(Boolean).join(" · ")) },
   { name: "moneyOwed", tone: "warn", href: "/office/orders?state=owed", row: (order) => orderRow(order, amounts(unsettled(order, "owed"))) },
   { name: "moneyDue", tone: "warn", href: "/office/orders?state=due", row: (order) => orderRow(order, amounts(unsettled(order, "due"))) },
-  { name: "overdueTransfers", tone: "warn", href: "/office/transfers?filter=overdue", row: (transfer) => [
-    `/office/transfers/${segment(transfer.transfer)}`, `${locationName(transfer.from)} → ${locationName(transfer.to)}`, ago(transfer.changedAt)] },
+  { name: "overdueTransfers", tone: "warn", href: "/office/transfers?filter=overdue", row: transferRow },
+  { name: "transfersToShip", tone: "info", href: "/office/transfers?filter=to_ship", row: transferRow },
   { name: "latePurchases", tone: "warn", href: "/office/purchases?filter=expected", row: (order) => [
     `/office/purchases/${segment(order.order)}`, `${order.order} · ${order.supplierName}`,
     `${locationName(order.location)} · ${t("todayExpected", { day: dayText(order.expected) })}`] },
@@ -79,7 +82,8 @@ function drawSales({ progress, total, rows, waitingFor }) {
     .filter((row) => row.sales || row.returnedUnits || allLocations().some(({ id, kind }) => id === row.location && kind === "STORE"))
     .sort((one, other) => other.units - one.units);
   return [
-    figures([[t("todayTakings"), takings(total)], [t("todaySalesCount"), total.sales], [t("todayUnits"), total.units]]),
+    figures([[t("todayTakings"), takings(total)], [t("todaySalesCount"), total.sales], [t("reportsUnits"), total.units],
+      total.returnedUnits > 0 && [t("reportsReturned"), total.returnedUnits]]),
     waitingFor.length > 0 && notice("warn", t("todayWaiting", { count: waitingFor.length })),
     stores.length > 0 && table({
       label: t("todaySales"), rows: stores.slice(0, STORES_SHOWN), key: (row) => row.location,

@@ -15,7 +15,7 @@ import { t } from "../shared/text.js";
 
 /** @typedef {import("./view.js").View} View */
 
-const FILTERS = ["overdue", "closed", "all"];
+const FILTERS = ["to_ship", "overdue", "closed", "all"];
 
 /** @param {Line} line */
 const unshipped = (line) => line.requested - line.shipped;

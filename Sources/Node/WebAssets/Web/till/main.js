@@ -15,7 +15,7 @@ import { askRefund } from "./return.js";
 import { startScanner } from "./scanner.js";
 import { inTurn, settled, unknownView } from "./send.js";
 import { startShelf } from "./shelf.js";
-import { isLocked, isTransferOpen, onChange, slip, tell, unsettledID } from "./state.js";
+import { hasUnsentLines, isLocked, isTransferOpen, onChange, slip, tell, unsettledID } from "./state.js";
 import { drawStatus, onStatus, startStatus } from "./status.js";
 import { shelfNotes } from "./stock.js";
 import { askStores } from "./stores.js";
@@ -75,6 +75,7 @@ onStatus(() => {
     draw();
   }, 120);
 });
+addEventListener("beforeunload", (event) => { if (hasUnsentLines()) event.preventDefault(); });
 onLanguage(() => { title(); shelf.draw(); drawLines([]); draw(); drawStatus(); });
 title();
 home();

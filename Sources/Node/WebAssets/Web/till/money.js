@@ -1,6 +1,6 @@
 // What a slip comes to, and how it is paid; all in minor units.
 import { ungrouped } from "../shared/measure.js";
-import { money, t, todayIn } from "../shared/text.js";
+import { money, number, t, todayIn } from "../shared/text.js";
 import { worthOf } from "./measure.js";
 import { dueForOrder, exchanged, filled, isPaying, refundOf, slip, soldLine } from "./state.js";
 import { agent } from "./status.js";
@@ -19,10 +19,12 @@ export const sum = (list, amount = (part) => part.amount) => list.reduce((all, o
 /** The store's day, which a till whose own zone is wrong must print too. */
 export const today = () => todayIn(agent.status?.timeZone);
 
-/** What somebody typed, with a point or a comma; NaN for all else, "1.000" euros too. */
+/** What somebody typed, with a point or a comma; NaN for all else. "1.000" is a thousand only in a language that writes it so. */
 export function amountOf(text, currency) {
   const decimals = money({ amount: 1, currency }).replace(/\D/g, "").length - 1;
   const [, whole, part = ""] = /^(\d{1,9})(?:[.,](\d*))?$/.exec(ungrouped(text).trim()) ?? [];
+  const thousands = Number(whole + part);
+  if (part.length > decimals && number(thousands) === text.trim()) return thousands * 10 ** decimals;
   return whole && part.length <= decimals ? Number(whole + part.padEnd(decimals, "0")) : NaN;
 }
 

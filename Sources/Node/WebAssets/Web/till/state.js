@@ -88,6 +88,9 @@ export function empty() { Object.assign(slip, fresh()); }
 /** Returns the basket of any tab. */
 export const basketOf = (mode) => (mode === slip.mode ? slip : slip.parked[mode] ?? fresh());
 
+/** Whether closing the page would lose products that were scanned and not sent. The browser keeps a sent request elsewhere. */
+export const hasUnsentLines = () => Object.keys(MODES).map(basketOf).some((basket) => basket.lines.length > 0 && !basket.request);
+
 /** Opens a tab with its own basket, so that a product scanned for one task is never booked by another. */
 export function switchTo(mode) {
   if (mode === slip.mode) return;
