@@ -15,7 +15,7 @@ from pages.shop import intercept, ready, speak
 from pages.sources import FOLDERS, LANGUAGES, SOURCES, forms, texts
 from pages.till import scan, till
 
-ACRONYMS = "TLS|HTTP|EUR|BRL|CEP|CNPJ|CPF|NIF|XML|PDF|DTD|GTIN|DANFE|NFC|CSV|UTF|IBS|CBS"
+ACRONYMS = "TLS|HTTP|EUR|BRL|CEP|CNPJ|CPF|NIF|XML|PDF|DTD|GTIN|DANFE|NFC|CSV|UTF|IBS|CBS|PNG|JPG"
 FLAG_OR_CODE = re.compile(rf"(?<![\w-])--[a-z]|\b[A-Z]+(?:_[A-Z]+)+\b|\b(?!{ACRONYMS})[A-Z]{{3,}}\b")
 #: Stands for any message of a server.
 ENGLISH = "the server says this in English"
@@ -135,7 +135,7 @@ def the_import_screen_asks_and_rejects_in_portuguese_and_without_flags(shop):
         state, notice = page.locator("main"), page.locator(".notice")
         expect(page).to_have_title("Arquivos · Estoque")
         upload(page, "locations", "lojas.csv", "id;nome\nlisbon;Lisboa\n")
-        expect(state).to_contain_text("O formato do arquivo foi detectado automaticamente.")
+        expect(state).to_contain_text("O formato do arquivo foi detectado automaticamente")
         do(page)
         upload(page, "locations", "deposito.csv", "id,kind\nlisbon,warehouse\n")
         expect(state).to_contain_text("Tipo: loja → depósito")
@@ -143,7 +143,7 @@ def the_import_screen_asks_and_rejects_in_portuguese_and_without_flags(shop):
         for kind, name, text, in_portuguese, in_english in (
                 ("items", "a.csv", "sku;title;price\ntea;Tea;12.900\n", "Escolha o separador decimal", "Choose the decimal separator"),
                 ("items", "b.csv", "xyz,title\ntea,Tea\n", "Nenhuma coluna", "No column is imported as “Product code”."),
-                ("stock", "c.csv", "sku,location,Qtd\ntea,lisbon,1\n", "quantidades", "Choose what the quantities mean"),
+                ("stock", "c.csv", "sku,location,Qtd\ntea,lisbon,1\n", "quantidades", "What do the quantities mean?"),
                 ("stock", "d.csv", "sku,location,adjust\ntea,lisbon,1\n", "Motivo", "Reason")):
             upload(page, kind, name, text)
             expect(notice).to_contain_text(in_portuguese)
@@ -155,9 +155,12 @@ def the_import_screen_asks_and_rejects_in_portuguese_and_without_flags(shop):
             speak(page, "pt-BR")
         assert_accessible(page, "a file that can't be checked")
         narrow_enough(page, "a file that can't be checked")
+
+        upload(page, "products", "estoque.csv", "SKU;Nome;Local;À venda;Físico;Físico na exportação\ntea;Chá;lisbon;2;3;2\n")
+        expect(notice).to_contain_text("Uma exportação do estoque é “Entradas e contagens de estoque”.")
         with page.expect_download() as download:
             page.get_by_role("link", name="Baixar os detalhes técnicos").click()
-        assert "reason" in pathlib.Path(download.value.path()).read_text()
+        assert "import it as stock" in pathlib.Path(download.value.path()).read_text()
 
         upload(page, "stock", "entrada.csv", "sku,location,receive,document\nnone,lisbon,5,N1\n")
         expect(row(page, "line-2")).to_contain_text("Produto não encontrado. Confira o código ou importe o produto primeiro.")

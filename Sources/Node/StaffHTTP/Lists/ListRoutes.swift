@@ -262,7 +262,7 @@ extension OpenAPI {
         ListTable.products.schemas, ListTable.offers.schemas, ListTable.levels.schemas,
         ListTable.points.schemas, ListTable.deliveries.schemas,
         ListTable.movements.schemas, ListTable.orders.schemas, ListTable.transfers.schemas,
-        ListTable.locations.schemas, ListTable.conflicts.schemas,
+        ListTable.locations.schemas, ListTable.conflicts.schemas, ListTable.documents.schemas,
     ].reduce(["Attention": attention], +)
 
     private static let attention = closed([

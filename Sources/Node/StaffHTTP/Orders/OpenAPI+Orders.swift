@@ -5,11 +5,9 @@ import LedgerQueries
 import NodeRoutes
 import Shapes
 
-/// The schemas of payments, of the order policy, of customers' data and of found documents.
+/// The schemas of payments, of the order policy and of customers' data.
 extension OpenAPI {
-    static let orders = ListTable.documents.schemas + records
-
-    private static let records: JSONValue = [
+    static let orders: JSONValue = [
         "Payment": closed(
             [
                 "receipt": ref("Identifier"), "currency": ["type": "string"],
