@@ -79,3 +79,8 @@ def office_files_say_in_portuguese_why_values_are_not_used(shop):
         page.locator(".question").get_by_label("Moeda dos preços e custos").select_option("BRL")
         answer(page, "Continuar")
         expect(page.get_by_role("button", name="Importar 2 linhas")).to_be_visible()
+        expect(page.locator("main")).to_contain_text("Preço: R$ 1,50")
+
+        export = page.request.get(urllib.parse.urljoin(page.url, "/v1/levels?format=csv&language=pt-BR")).text()
+        upload(page, "stock", "estoque.csv", export)
+        expect(page.locator("main")).to_contain_text("Só “Físico” vale como contagem")

@@ -96,7 +96,7 @@ def grpc_and_http_refuse_the_same_callers(cluster):
         mine, theirs = places(admin)
         tokens = {role: secrets.token_hex(16) for role in ROLES}
         for number, role in enumerate(ROLES, 1):
-            grant(admin, f"the-{role}", number, [mine.location] if role == "store" else (), tokens[role])
+            grant(admin, f"the-{role}", number, [mine.location] if role in ("store", "cashier") else (), tokens[role])
         different, seen = [], set()
 
         def compare(caller, token):

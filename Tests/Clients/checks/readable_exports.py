@@ -86,6 +86,7 @@ def an_export_for_a_person_has_local_numbers_and_times_and_imports_again(cluster
             products, stock = download(chain, "products?", language), download(chain, "levels?", language)
             count = len(records(products, language))
             assert chain.imports("items", products) == (0, count, {})
+            assert chain.imports("products", products) == (0, count, {})
             assert chain.imports("stock", stock) == (0, 0, {})
             assert chain.imports("offers", download(chain, "offers?sku=ham&", language)) == (0, 1, {})
             assert chain.exported("items", "sku", "title", "price", "barcodes", "state") == before

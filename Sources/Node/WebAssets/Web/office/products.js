@@ -33,7 +33,7 @@ async function categoryFilter(view) {
 async function showList(view) {
   const mayEdit = may("catalogue");
   const add = () => mayEdit && link("/office/products?new=1", t("productsAdd"), "button primary");
-  const bring = () => mayEdit && link("/office/files?kind=items", t("productsImport"), "button");
+  const bring = () => mayEdit && link("/office/files?kind=products", t("productsImport"), "button");
   view.title(t("officeScreen_products"), { actions: [bring(), add()] });
   const chosen = mayEdit ? selection() : null;
   const list = view.list({
