@@ -2,9 +2,9 @@ import SQLiteSupport
 
 /// The full-text index by which items are found: their titles, their products' titles and the values of their options.
 ///
-/// Triggers on `item` maintain it, so it also follows the titles that the previous release writes. They read
-/// `item_field`, so an item's fields must be written before its row. Triggers on `item_field` would need no such order,
-/// but FTS5 flushes after each statement, and each field has a statement of its own.
+/// Triggers on `item` maintain it. They read `item_field`, so an item's fields must be written before its row. Triggers
+/// on `item_field` would need no such order, but FTS5 flushes after each statement, and each field has a statement of
+/// its own.
 enum SearchIndex {
     /// The index, and the view that computes its rows.
     ///
@@ -34,9 +34,10 @@ enum SearchIndex {
         END;
         """
 
-    /// Replaces an index of titles alone, and corrects the rows of items that an older release has written.
+    /// Brings the index of a stored database up to date, so that its items are found by their options.
     ///
-    /// Such a release writes an item's fields after its row, so the triggers have indexed the previous fields.
+    /// A file from 0.3.0 has an index of titles alone. If 0.3.0 has written to the file since its first migration, the
+    /// index has stale options, because that release writes an item's fields after its row.
     static func migrate(
         on connection: Connection,
         afterOlderRelease: Bool
