@@ -32,7 +32,7 @@ extension NaiveLedger {
 
     func pay(_ amounts: [Money], for order: inout Reservation, as reference: Reference) {
         order.payments += amounts.map { OrderPayment(reference: reference, time: time, amount: $0) }
-        if let last = order.payments.last { order.markIfPaid(by: last) }
+        if !amounts.isEmpty, let last = order.payments.last { order.markIfPaid(by: last) }
     }
 
     /// Records the money that a till took for the lines that it handed over.
