@@ -14,6 +14,8 @@ package struct FileQuestion: Decodable, Equatable, Sendable {
         /// Which location the file's quantities are at.
         case location
         case supplier
+        /// Whether an export that can't mark such rows is free of kits, or of disabled products.
+        case kits, disabled
     }
 
     package var topic: Topic

@@ -17,8 +17,13 @@ import Testing
 
     /// Imports an export as items and as stock, expects no refusal, and returns how both were read.
     @discardableResult
-    private func load(_ text: String, at location: String? = nil) async throws -> String {
+    private func load(
+        _ text: String,
+        at location: String? = nil,
+        isAllForSale: Bool = false
+    ) async throws -> String {
         var options = FileOptions(currency: "EUR")
+        options.isAllForSale = isAllForSale
         let items = try await runImport(text, as: ItemRows.self, into: cluster, options)
         options.location = location
         let stock = try await runImport(text, as: StockRows.self, into: cluster, options)
@@ -252,7 +257,9 @@ import Testing
             3;BT;Bota;UN;200,00;Ativo;3,0000;;;;Variação;;Centímetro;
             4;QJ;Queijo: meia cura;KG;60,00;Ativo;1,2500;;;;Variação;;Centímetro;
             """
-        try await load(text, at: "s1")
+        let error = await #expect(throws: FileError.self) { try await load(text, at: "s1") }
+        #expect(error?.questions == [FileQuestion(.kits)] && cluster.onHand("BT-1", "s1") ?? 0 == 0)
+        try await load(text, at: "s1", isAllForSale: true)
         #expect(
             ["BT", "BT-1", "BT-2", "QJ"].map(described) == [
                 nil, "Bota - Preta, 38 | 20000 | 4006381333931 | BT | Cor=Preta|Tamanho=38 | 2+0",
@@ -264,13 +271,13 @@ import Testing
     }
 
     @Test func `PrestaShop's price is the one with tax, or else the import asks`() async throws {
-        try await load(
-            """
+        let list = """
             Product ID;Image;Name;Reference;Category;Price (tax excl.);Price (tax incl.);Quantity;Status;Position
             8;a.jpg;Vase;;Home;10.000000;12.3;4;0;1
-            """,
-            at: "s1"
-        )
+            """
+        let question = await #expect(throws: FileError.self) { try await load(list, at: "s1") }
+        #expect(question?.questions == [FileQuestion(.disabled)])
+        try await load(list, at: "s1", isAllForSale: true)
         #expect(described("ps-8") == "Vase | 1230 | 4+0")
         let file = """
             Product ID;Active (0/1);Name *;Price tax excluded;Wholesale price;Reference #;Quantity;Unit price

@@ -158,6 +158,10 @@ extension StaffHandler {
                 "makeSKUs",
                 "Makes SKUs for products without a code, and for variants that share one."
             ),
+            (
+                "allForSale",
+                "Confirms that another system's export has no kits or disabled products."
+            ),
             ("place", "Places the purchase orders that have no state."),
             (
                 "newCodes",

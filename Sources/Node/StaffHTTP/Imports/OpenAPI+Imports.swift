@@ -20,7 +20,8 @@ extension OpenAPI {
         ),
         "ImportQuestion": closed([
             "topic": oneOf([
-                "column", "stores", "skus", "currency", "decimal", "location", "supplier",
+                "column", "stores", "skus", "currency", "decimal", "location", "supplier", "kits",
+                "disabled",
             ]),
             "field": optionalText, "columns": ["type": "array", "items": ["type": "string"]],
             "example": optionalText,

@@ -93,6 +93,11 @@ struct ImportOptions: ParsableArguments {
     var newCodes = false
 
     @Flag(
+        help: "Confirm that a Bling export has no kits, or a PrestaShop list no disabled products."
+    )
+    var allForSale = false
+
+    @Flag(
         help: ArgumentHelp(
             "Import stock even if the node has less than 60 days of journal.",
             discussion:
@@ -234,6 +239,7 @@ struct ImportOptions: ParsableArguments {
         )
         options.location = at
         options.supplier = supplier
+        options.isAllForSale = allForSale
         options.spread = perStore.map(ColumnSpread.perStore) ?? perSize.map(ColumnSpread.perSize)
         return options
     }

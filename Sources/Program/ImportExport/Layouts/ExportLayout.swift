@@ -50,6 +50,7 @@ struct ExportLayout: FileLayout {
             try require(export.hasQuantities, "quantities: export the inventory instead")
             columns += ["location", "opening"]
             try chooseLocation(among: stores, options)
+            if !options.isAllForSale { try askAboutUnmarkedRows() }
             try noteOmittedStock(of: input)
         case .costs:
             try require(export.hasCosts, "costs")
@@ -70,6 +71,17 @@ struct ExportLayout: FileLayout {
     private func require(_ isPresent: Bool, _ what: String) throws(FileError) {
         guard !isPresent else { return }
         throw FileError("the file is \(export.system.name), but has no \(what)")
+    }
+
+    private func askAboutUnmarkedRows() throws(FileError) {
+        guard let rows = export.system.unmarked else { return }
+        throw FileError(
+            """
+            \(export.system.name) doesn't mark \(rows.rawValue), whose quantities must not go on sale: remove their \
+            rows, if it has any, and add --all-for-sale; nothing was imported
+            """,
+            asking: FileQuestion(rows == .kits ? .kits : .disabled)
+        )
     }
 
     private func forEachRow(of input: some TableInput, _ body: (TableRow) -> Void) throws {

@@ -226,7 +226,8 @@ extension ShopSystem {
         traits: [.draft: [["Situação": ["inativo", "excluido"]]]],
         meanings: ["Localização|Unidade de Medida": ""],
         idPrefix: "bling-",
-        pairSigns: (";", ":")
+        pairSigns: (";", ":"),
+        unmarked: .kits
     )
 
     /// Its column `Status` is not read, because PrestaShop fills it from something other than the product's status.
@@ -238,8 +239,8 @@ extension ShopSystem {
             .price: "Price (tax incl.)|Final price", .quantity: "Quantity",
         ],
         idPrefix: "ps-",
-        caveat:
-            "it has no combinations, and no reliable status: export only enabled products"
+        unmarked: .disabled,
+        caveat: "it has no combinations"
     )
 
     private static let prestaShopFile = ShopSystem(

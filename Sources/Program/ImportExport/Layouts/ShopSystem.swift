@@ -65,6 +65,12 @@ struct ShopSystem: Sendable {
         case weighed
     }
 
+    /// A kind of row whose quantity must not go on sale.
+    enum UnmarkedRows: String, Sendable {
+        case kits
+        case disabled = "disabled products"
+    }
+
     var name: String
     /// The columns by which the export is recognized, all of which it must have.
     var signature: [Names]
@@ -87,6 +93,8 @@ struct ShopSystem: Sendable {
     var hasShortRows = false
     /// Whether a row has all of its item's barcodes, which then replace the present ones.
     var hasAllBarcodes = false
+    /// The rows that the export doesn't tell from the others, so that the user must rule them out.
+    var unmarked: UnmarkedRows?
     /// A limit of the export that the user must know.
     var caveat: String?
 }

@@ -248,6 +248,8 @@ package struct FileOptions: Sendable {
     }
     /// Whether rows of a products file that lack a SKU of their own get one.
     package var makesSKUs = false
+    /// Whether the user has confirmed that an export has none of its ``ShopSystem/unmarked`` rows.
+    package var isAllForSale = false
     /// Whether the file's items, stock and costs are imported in one go, so that no note need suggest a further import.
     var isWhole = false
     /// The ledger's locations, which must be supplied if the analysis throws ``LedgerDetailsNeeded``.

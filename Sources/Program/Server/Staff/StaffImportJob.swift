@@ -51,7 +51,7 @@ struct StaffImportJob: Codable, Equatable, Sendable {
     private static let flags = [
         "continue": "--continue", "clearEmpty": "--clear-empty", "newCodes": "--new-codes",
         "acceptShortHistory": "--accept-short-history", "place": "--place",
-        "makeSKUs": "--make-skus",
+        "makeSKUs": "--make-skus", "allForSale": "--all-for-sale",
     ]
 
     var id: String

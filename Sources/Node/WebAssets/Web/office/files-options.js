@@ -21,7 +21,7 @@ const spreadChoices = (kind) => [["", t("importSpreadNone")],
  * @param {{ supplier: string, name: string }[]} suppliers
  * @returns {Map<string, HTMLElement>}
  */
-export function optionFields({ kind, name, wishes, message, report }, suppliers) {
+export function optionFields({ kind, name, wishes, message, report, questions }, suppliers) {
   /**
    * @param {string} option
    * @param {string} label
@@ -51,6 +51,7 @@ export function optionFields({ kind, name, wishes, message, report }, suppliers)
       && choice("supplier", t("filesSupplier"), [["", t("filesSupplierColumn")], ...suppliers.map((one) => [one.supplier, one.name])]),
     currency: WITH_CURRENCY.includes(kind) && field(t("importCurrency"), currencySelect(wishes.currency, false)),
     makeSKUs: kind === "products" && flag("makeSKUs", t("importMakeSKUs")),
+    allForSale: Boolean(wishes.allForSale || questions?.some(({ topic }) => topic === "kits" || topic === "disabled")) && flag("allForSale", t("importAllForSale")),
     place: kind === "purchase-orders" && flag("place", t("filesPlace")),
     sheet: isWorkbook && text("sheet", t("importSheet")),
     encoding: !isWorkbook

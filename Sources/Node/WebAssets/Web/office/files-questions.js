@@ -60,6 +60,7 @@ function posed({ topic, field: name, columns, example }, assign) {
           (value) => assign(column, value === NONE ? "" : value))),
         h("p", { class: "small" }, link("/office/stores", t("filesAddStore")))] };
     case "skus": return { text: t("importAskSKUs", { example }), options: ["makeSKUs"] };
+    case "kits": case "disabled": return { text: t(`importAskUnmarked_${topic}`), options: ["allForSale"] };
     case "decimal": return { text: `${t("importAskNumber", { example })} ${t("importAskDecimal")}`, options: ["decimal"] };
     case "location": return { text: t("importAskPlace"), options: ["at"] };
     case "supplier": return { text: t("importAskSupplier"), options: ["supplier"] };
