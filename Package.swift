@@ -73,6 +73,7 @@ let ledger: [Target] = [
         in: "Sources/Ledger",
         imports: ["Bytes", "CChecksum", "CLinux", "CZlib", "Ledger", "SQLiteSupport", "Threads"]
     ),
+    module("Counting", in: "Sources/Ledger", imports: ["Bytes"]),
     module("Reordering", in: "Sources/Ledger"),
     module("LedgerMachine", in: "Sources/Ledger", imports: ["Ledger", "Raft", "Replica", .deque]),
     module(
@@ -95,10 +96,14 @@ let api: [Target] = [
     module(
         "LedgerAPI",
         in: "Sources/API",
-        imports: ["Bytes", "GRPCCodes", "Ledger", .crypto, .protobuf],
+        imports: ["Bytes", "Counting", "GRPCCodes", "Ledger", .crypto, .protobuf],
         exclude: ["Errors/generate", "Protos"]
     ),
-    module("Shapes", in: "Sources/API", imports: ["CSVText", "JSON", "Ledger", "LedgerAPI"]),
+    module(
+        "Shapes",
+        in: "Sources/API",
+        imports: ["CSVText", "Counting", "JSON", "Ledger", "LedgerAPI"]
+    ),
     module(
         "LedgerClient",
         in: "Sources/API",
@@ -129,8 +134,8 @@ let node: [Target] = [
         "Reports",
         in: "Sources/Node",
         imports: [
-            "Ledger", "LedgerAPI", "LedgerDatabase", "LedgerQueries", "NodeInterface", "Reordering",
-            "SQLiteSupport",
+            "Counting", "Ledger", "LedgerAPI", "LedgerDatabase", "LedgerQueries", "NodeInterface",
+            "Reordering", "SQLiteSupport",
         ]
     ),
     module(
@@ -152,7 +157,8 @@ let node: [Target] = [
         "HTTPCommon",
         in: "Sources/Node",
         imports: [
-            "Access", "Carts", "HTTPSupport", "JSON", "Ledger", "LedgerAPI", "LedgerQueries",
+            "Access", "Carts", "Counting", "HTTPSupport", "JSON", "Ledger", "LedgerAPI",
+            "LedgerQueries",
             "NetSupport", "NodeInterface", "Raft", "Shapes", .nioCore, .nioHTTP1,
         ]
     ),
@@ -200,7 +206,8 @@ let node: [Target] = [
         "StaffHTTP",
         in: "Sources/Node",
         imports: [
-            "Access", "Base64Text", "CSVText", "HTTPCommon", "HTTPSupport", "Invoices", "JSON",
+            "Access", "Base64Text", "CSVText", "Counting", "HTTPCommon", "HTTPSupport", "Invoices",
+            "JSON",
             "Ledger", "LedgerAPI", "LedgerQueries", "NFe", "NodeInterface", "NodeRoutes", "Reports",
             "SQLiteSupport", "Shapes", .nioCore, .nioHTTP1,
         ]
@@ -293,7 +300,7 @@ let program: [Target] = [
             "NodeRPC", "ProcessSupport",
             "Raft", "RaftLog", "RaftTransport", "Replica", "Reports", "SQLiteSupport", "SecureWire",
             "StoreAgent", "Tabular", "Threads", "TillHTTP", "WebAssets", .argumentParser, .logging,
-            .nioCore, .nioHTTP1, .nioPosix, .serviceLifecycle, .system, .unixSignals,
+            .nioCore, .nioHTTP1, .nioPosix, .protobuf, .serviceLifecycle, .system, .unixSignals,
         ]
     ),
     module(
@@ -405,7 +412,7 @@ let connector: [Target] = [
 
 /// The simulator, load generators and the demo, which no product module imports.
 let laboratory: [Target] = [
-    module("Backtest", in: "Sources/Laboratory", imports: ["Reordering"]),
+    module("Backtest", in: "Sources/Laboratory", imports: ["Bytes", "Counting", "Reordering"]),
     module("FreePorts", in: "Sources/Laboratory"),
     module("Histories", in: "Sources/Laboratory", imports: ["Ledger"]),
     module("LedgerModel", in: "Sources/Laboratory", imports: ["Bytes", "Ledger"]),
@@ -527,6 +534,7 @@ let testing: [Target] = [
         ]
     ),
     tests("RaftLogTests", imports: ["Doubles", "Raft", "RaftLog", "TestSupport", "Threads"]),
+    tests("CountingTests", imports: ["Backtest", "Bytes", "Counting"]),
     tests("ReorderingTests", imports: ["Backtest", "Reordering", "TestSupport"]),
     tests("RaftTests", imports: ["Bytes", "Raft"]),
     tests(
@@ -544,9 +552,8 @@ let testing: [Target] = [
     tests(
         "ReportsTests",
         imports: [
-            "Ledger", "LedgerAPI", "LedgerDatabase", "NodeInterface", "Reports", "SQLiteSupport",
-            "TestSupport",
-            "LedgerVerify",
+            "Counting", "Ledger", "LedgerAPI", "LedgerDatabase", "LedgerVerify", "NodeInterface",
+            "Reports", "SQLiteSupport", "TestSupport",
         ]
     ),
     tests(

@@ -97,6 +97,33 @@ import Testing
     }
 
     @Test
+    func `a count from the list is refused if the stock has moved since it began, also offline`() {
+        var shop = Shop()
+        shop.cut()
+        shop.sell(1)
+        #expect(
+            shop.submit(count(98, book: 100)) { $0.countStep = .unmoved }.refusal?.reason
+                == .countOutdated
+        )
+        #expect(shop.submit(count(98, book: 99)) { $0.countStep = .unmoved }.refusal == nil)
+        shop.reconnect()
+        #expect(shop.level().onHand == 98)
+    }
+
+    @Test(arguments: [nil, CountStep.unmoved])
+    func `a loss that the open count and another count both find is booked once`(step: CountStep?) {
+        var shop = Shop()
+        shop.submit(count(97, book: 100)) { $0.countStep = .part }
+        shop.submit(count(97, book: 100)) { $0.countStep = step }
+        #expect(
+            shop.submit(count(97, book: 100)) { $0.countStep = .book }.refusal?.reason
+                == .countOutdated
+        )
+        #expect(shop.submit(count(97, book: 97)) { $0.countStep = .book }.refusal == nil)
+        #expect(shop.level().onHand == 97)
+    }
+
+    @Test
     func
         `the store's quantity bound applies offline, but the ledger never applies it to recorded facts`()
     {

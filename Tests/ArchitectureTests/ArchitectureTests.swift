@@ -9,7 +9,7 @@ import Testing
     private static let pureModules = [
         "Support/Bytes", "Replication/Raft", "Replication/Replica", "Ledger/Ledger",
         "Ledger/LedgerMachine", "Ledger/Reordering", "Store/AgentCore", "Support/Barcodes",
-        "Connect/ShopCore",
+        "Connect/ShopCore", "Ledger/Counting",
     ]
 
     /// Returns what matches an extended regular expression in the Swift files of a folder.

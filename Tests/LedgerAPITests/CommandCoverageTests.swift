@@ -84,7 +84,8 @@ import Testing
                     backingDays: 2,
                     shopName: "Loja",
                     logo: Logo(bytes: [0xFF, 0xD8, 0xFF]),
-                    imageHosts: ""
+                    imageHosts: "",
+                    dailyCounts: 30
                 )
             ),
             .decideOrder(DecideOrder(reservation: Samples.reservation, ifOverdue: true)),

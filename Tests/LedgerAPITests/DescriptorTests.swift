@@ -76,6 +76,7 @@ import Testing
             ]
         ),
         ("estoque.v1.ReorderService", ["ListSuggestions", "GetMinimums"]),
+        ("estoque.v1.CountService", ["GetCountLists"]),
         ("grpc.health.v1.Health", ["Check", "Watch"]),
         ("grpc.reflection.v1.ServerReflection", ["ServerReflectionInfo"]),
         ("grpc.reflection.v1alpha.ServerReflection", ["ServerReflectionInfo"]),

@@ -60,7 +60,7 @@ import Testing
 
     @Test func `each line that a method can return is labelled`() throws {
         // These services write each line's measure themselves.
-        let others = ["PurchasingService", "CostService", "ReorderService"]
+        let others = ["PurchasingService", "CostService", "ReorderService", "CountService"]
         let types = responses.filter { path, _ in !others.contains { path.contains($0) } }.values
         // The node encodes these itself, from answers and journal entries.
         let envelopes = ["SessionResponse", "BatchResponse", "WatchChangesResponse"]

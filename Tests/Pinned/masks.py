@@ -40,7 +40,7 @@ RULES = [
     # A stream's bookmarks come every second, so only the last one stays. It may come before the node knows its staleness.
     (r"event: bookmark\n(.+\n)+\n(?=.)", ""),
     (r'(?<="stalenessMs":)null(?=,"node")', "0"),
-    (r'((?<=[pP]ageToken":")|(?<=--page-token ))[\w-]+', "x"),
+    (r'((?<=[pP]ageToken":")|(?<=--page-token )|(?<="attempt":")|(?<="attempt": "))[\w-]+', "x"),
     (r'(?<=version":")\d+\.\d+\.\d+|(?<=version )\d+\.\d+\.\d+', "0.0.0"),
     (r"(?<=^retry: )\d+", "0"),
     (r" +\d+(\.\d+)? m?s\b", " 0 ms"),

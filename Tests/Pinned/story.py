@@ -278,7 +278,8 @@ def lists(s):
         "location-status", "open-conflicts", "suppliers", "supplier-items", "purchase-orders?state=all", "invoices", "reorder-points",
         "reports/today", "reports/sales?by=day&days=2", "reports/sales?by=month&days=1", "reports/sales?by=store",
         "reports/sales?by=product", "documents?q=note-1",
-        "reports/idle-stock", "reports/stockouts?sku=ham", "reports/refused-demand",
+        "reports/idle-stock", "reports/stockouts?sku=ham", "reports/refused-demand", "reports/lost-sales",
+        "reports/accuracy", "reports/last-counted?sku=ham",
         *(f"reports/stock-value?by={by}" for by in ("store", "product", "level")), "reports/stock-value?by=level&filter=uncosted",
         *(f"reports/costs?days=2&by={by}" for by in ("store", "product", "level", "day")), "reorder-suggestions?filter=all",
     ):
@@ -508,6 +509,20 @@ def routing(s):
     s.run(f"order decide {first} --actor ana")
 
 
+def counting(s):
+    # With one item, the day's lot can't change the list.
+    s.http("staff", "/v1/locations:upsert", {"location": "kiosk", "name": "Kiosk"})
+    s.http("staff", "/v1/receipts", {"location": "kiosk", "lines": lines(pot=10)})
+    place = "location=kiosk&consistency=linearizable"
+    s.http("staff", f"/v1/count-list?{place}")
+    answer = s.http("staff", f"/v1/count-list/attempt?sku=pot&{place}")
+    for _ in range(2):
+        answer = s.http("staff", "/v1/count-list/counts", {"location": "kiosk", "sku": "pot", "attempt": answer["attempt"], "counted": 4})
+    s.http("staff", f"/v1/count-list/attempt?sku=pot&{place}", status=404)
+    for path in ("count-list", "reports/accuracy", "reports/last-counted"):
+        s.http("staff", f"/v1/{path}?{place}")
+
+
 def roles(s):
     s.cli_write("store recall lisbon tea=1")
     s.run("store revoke lisbon tea --reason lost --yes --actor ana --output json")
@@ -537,4 +552,4 @@ def mistakes(s):
 
 
 CHAPTERS = [catalogue, stock, orders, purchasing, imports, reads, lists, command_line, usage, corrections, till, till_mistakes, routing,
-            roles, mistakes]
+            counting, roles, mistakes]

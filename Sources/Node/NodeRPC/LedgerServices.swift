@@ -69,6 +69,7 @@ package struct LedgerServices: Sendable {
         registerQueries(in: &router)
         registerExpectedOrders(in: &router)
         registerReordering(in: &router)
+        registerCounting(in: &router)
         registerCluster(in: &router)
         registerAccess(in: &router)
         registerTillCodes(in: &router)

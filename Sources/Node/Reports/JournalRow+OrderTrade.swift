@@ -136,11 +136,8 @@ extension Reservation {
 
     /// Returns the stock level of each line.
     fileprivate func levelKeys(_ ledger: DatabaseReader) throws(DatabaseError) -> [LevelKey?] {
-        try lines.map { line throws(DatabaseError) -> LevelKey? in
-            guard let item = try ledger.itemKey(line.sku),
-                let location = try ledger.locationKey(line.location)
-            else { return nil }
-            return LevelKey(location: location, item: item)
+        try lines.map { line throws(DatabaseError) in
+            try ledger.levelKey(line.sku, at: line.location)
         }
     }
 }

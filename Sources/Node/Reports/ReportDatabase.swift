@@ -15,7 +15,7 @@ import SQLiteSupport
 /// level       each stock level's units, when it first moved, and when it was last stocked, sold, changed and sold out
 /// stockout    the periods without stock that have ended
 /// ```
-/// ``CostWriter`` describes the tables about costs, and ``ReturnWriter`` the one about returned sales.
+/// ``CostWriter``, ``ReturnWriter``, ``EvidenceWriter`` and ``LostSalesWriter`` describe their own tables.
 final class ReportDatabase {
     /// The last journal row that was read, whose position and time distinguish it from the rows of another history.
     struct Cursor {
@@ -27,7 +27,7 @@ final class ReportDatabase {
     }
 
     /// The version of the tables and of the way of counting; a file of any other version is rebuilt.
-    private static let version: Int64 = 7
+    private static let version: Int64 = 8
     private static let pageBytes = 4_096
     private static let checksumsSuffix = "-sums"
 
@@ -48,13 +48,15 @@ final class ReportDatabase {
         CREATE TABLE refusal (day INTEGER, location INTEGER, item INTEGER, requests INTEGER, units INTEGER,
             quantity INTEGER, PRIMARY KEY (day, location, item)) WITHOUT ROWID;
         CREATE TABLE level (key INTEGER PRIMARY KEY, on_hand INTEGER, stocked INTEGER, sold INTEGER,
-            changed INTEGER, out_since INTEGER, first INTEGER);
+            changed INTEGER, out_since INTEGER, first INTEGER, usable INTEGER, reserved INTEGER);
         CREATE INDEX level_out ON level (out_since) WHERE out_since IS NOT NULL;
         CREATE TABLE stockout (key INTEGER, since INTEGER, until INTEGER);
         CREATE INDEX stockout_until ON stockout (until);
         CREATE INDEX stockout_level ON stockout (key, until);
         \(CostWriter.tables)
         \(ReturnWriter.table)
+        \(EvidenceWriter.tables)
+        \(LostSalesWriter.tables)
         PRAGMA user_version = \(version);
         """
 

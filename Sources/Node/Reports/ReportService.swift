@@ -22,6 +22,7 @@ package final class ReportService: @unchecked Sendable {
     private let onDamage: @Sendable (DatabaseError) -> Void
     private let checksums = ChecksumVFS()
     private let isCatchingUp = Atomic(false)
+    private let latestSamples = Mutex<[NodeMetrics.Sample]>([])
     private var database: ReportDatabase?
 
     /// Creates the service for the file at `path`; `readers` must have exactly one thread.
@@ -115,16 +116,18 @@ package final class ReportService: @unchecked Sendable {
                     guard let item = try ledger.item(key.item) else {
                         throw DatabaseError(.corrupt, "a report names an item that doesn't exist")
                     }
-                    let price = Money(amount: item.price, currency: item.currency)
                     return RowLabel(
                         item: groups.subject(key.item, item),
                         location: try ledger.location(key.location),
-                        price: try ledger.offer(key)?.price ?? (item.currency.isEmpty ? nil : price)
+                        price: try ledger.price(at: key)
                     )
                 }
             }
         }
     }
+
+    /// The stores' accuracy, as of the last time that ``catchUp()`` reached the journal's end.
+    package var samples: [NodeMetrics.Sample] { latestSamples.withLock { $0 } }
 
     /// Reads the journal's new rows in the background, if the file exists or the service is eager.
     package func catchUp() {
@@ -136,8 +139,17 @@ package final class ReportService: @unchecked Sendable {
             // The next report meets the same error, and has a caller to return it to.
             let progress = try? withDatabase { (database) throws(DatabaseError) in
                 let ledger = try reader.get()
-                var writer = try ReportWriter(database, ledger, StoreDirectory(ledger))
-                return try writer.advance(until: .now + slice)
+                let stores = try StoreDirectory(ledger)
+                var writer = try ReportWriter(database, ledger, stores)
+                let progress = try writer.advance(until: .now + slice)
+                let query = ReportQuery(now: try ledger.header().ledger.logTime)
+                if progress.isCurrent,
+                    let reader = try? ReportReader(query, item: nil, stores, database, ledger)
+                {
+                    let samples = try reader.accuracySamples()
+                    latestSamples.withLock { $0 = samples }
+                }
+                return progress
             }
             if progress?.isCurrent == false { catchUp() }
         }

@@ -14,6 +14,8 @@ struct ReportWriter {
     /// The measures of the items that are not sold by the piece, as of the current batch.
     private var measures: [ItemKey: Measure] = [:]
     private let returns: ReturnWriter
+    private var evidence: EvidenceWriter
+    private var lostSales: LostSalesWriter
     private let addSale: Statement
     private let addStoreSale: Statement
     private let addRefusal: Statement
@@ -34,6 +36,8 @@ struct ReportWriter {
             returned_quantity = returned_quantity + ?12
             """
         returns = try ReturnWriter(connection, ledger, stores)
+        evidence = try EvidenceWriter(connection, ledger)
+        lostSales = try LostSalesWriter(connection, ledger, stores)
         addSale = try connection.prepare("INSERT INTO sale \(sums)")
         addStoreSale = try connection.prepare("INSERT INTO store_sale \(sums)")
         addRefusal = try connection.prepare(
@@ -45,8 +49,9 @@ struct ReportWriter {
         // A late fact can't make a level run out before a change that is already booked, so `changed` never falls.
         setLevel = try connection.prepare(
             """
-            INSERT INTO level VALUES (?1, ?2, ?3, iif(?5, ?3, 0), ?3, iif(?6, ?3, NULL), ?3)
-            ON CONFLICT DO UPDATE SET on_hand = ?2, stocked = iif(?4, max(changed, ?3), stocked),
+            INSERT INTO level VALUES (?1, ?2, ?3, iif(?5, ?3, 0), ?3, iif(?6, ?3, NULL), ?3, ?8, ?9)
+            ON CONFLICT DO UPDATE SET on_hand = ?2, usable = ?8, reserved = ?9,
+            stocked = iif(?4, max(changed, ?3), stocked),
             sold = iif(?5, max(sold, ?3), sold), changed = max(changed, ?3),
             out_since = iif(?6, max(changed, ?3), iif(?7, NULL, out_since)), first = min(first, ?3)
             """
@@ -112,14 +117,15 @@ struct ReportWriter {
     ) throws(DatabaseError) {
         guard point.sequence < last else { return }
         let rows = try ledger.reportRows(point.sequence + 1...last)
+        measures = try ledger.measuresByKey()
         if rows.first?.sequence != point.sequence + 1 {
             guard point.sequence == 0 else { throw .dropped }
             point = try ledger.rows.cut()
             try startWithoutHistory(at: rows.first?.logTime ?? point.logTime)
         }
-        measures = try ledger.measuresByKey()
         for row in rows { try add(row) }
         try costs.flush(to: database.connection)
+        try evidence.flush()
         if let last = rows.last { point = try ledger.point(of: last.sequence) }
         try database.connection.execute(
             """
@@ -130,16 +136,25 @@ struct ReportWriter {
     }
 
     /// Copies the ledger's stock levels, because stock that hasn't moved appears in none of the remaining rows.
-    private func startWithoutHistory(at start: LogTime) throws(DatabaseError) {
-        let levels = try ledger.prepare("SELECT key, on_hand FROM level WHERE on_hand != 0")
-        let insert = try database.connection.prepare(
-            "INSERT INTO level VALUES (?1, ?2, ?3, 0, ?3, NULL, ?3)"
+    private mutating func startWithoutHistory(at start: LogTime) throws(DatabaseError) {
+        let levels = try ledger.prepare(
+            "SELECT \(LevelColumns.names), key FROM level WHERE on_hand != 0"
         )
-        insert.bind(3, start.seconds)
+        let insert = try database.connection.prepare(
+            "INSERT INTO level VALUES (?1, ?2, ?3, 0, ?3, NULL, ?3, ?4, ?5)"
+        )
         while try levels.step() {
-            insert.bind(1, levels.integer(0))
-            insert.bind(2, levels.integer(1))
-            try insert.run()
+            let key = LevelKey(rawValue: levels.unsigned(LevelColumns.count))
+            let level = LevelColumns.level(levels)
+            let usable = level.onHand - level.unavailable
+            try insert.bind(
+                values: key.rawValue,
+                level.onHand,
+                start.seconds,
+                usable,
+                level.reserved
+            ).run()
+            try evidence.begin(key, level, measures[key.item], at: start)
         }
         try CostWriter.copyValues(from: ledger, to: database.connection)
         try database.connection.execute("UPDATE cursor SET history_start = \(start.microseconds)")
@@ -159,6 +174,13 @@ struct ReportWriter {
         }
         try returns.add(row, trade: trade)
         try add(row.refusedDemand, at: time)
+        try evidence.add(row, isSale: isSale, measures)
+        let losses = try lostSales.losses(in: row, isSale: isSale)
+        if !losses.isEmpty {
+            var days: [Day] = []
+            for loss in losses { days.append(try day(of: time, at: loss.key.location)) }
+            try lostSales.add(losses, on: days, measures)
+        }
         if row.movements.allSatisfy({ $0.onHand == 0 }) {
             for line in trade {
                 let day = try day(of: row.logTime, at: line.key.location)
@@ -244,7 +266,7 @@ struct ReportWriter {
         // Allotted units count as sellable, because the store's till sells them.
         let sellable = level.available + level.allotted
         let change = movement.onHand - movement.reserved - movement.unavailable
-        guard change != 0 || movement.onHand != 0 else { return }
+        guard movement.onHand | movement.reserved | movement.unavailable != 0 else { return }
         let isBack = sellable > 0 && sellable <= change
         if isBack {
             endStockout.bind(1, movement.key.rawValue)
@@ -258,19 +280,18 @@ struct ReportWriter {
         setLevel.bind(5, flag: isSale)
         setLevel.bind(6, flag: sellable <= 0 && sellable > change)
         setLevel.bind(7, flag: isBack)
+        setLevel.bind(8, level.onHand - level.unavailable)
+        setLevel.bind(9, level.reserved)
         try setLevel.run()
     }
 
     private mutating func add(_ shortages: [Shortage], at time: LogTime) throws(DatabaseError) {
         var missing: [LevelKey: RefusedDemand] = [:]
         for shortage in shortages {
-            guard let item = try ledger.itemKey(shortage.sku) else { continue }
-            var location = LocationKey.unnamed
-            if let id = shortage.location { location = try ledger.locationKey(id) ?? .unnamed }
-            // If the ledger was to choose one location, several together may have had enough, but none alone.
-            let lacking = shortage.requested - max(0, shortage.available)
+            guard let key = try ledger.levelKey(of: shortage) else { continue }
+            let (location, item) = (key.location, key.item)
             var demand = RefusedDemand()
-            demand.missingQuantity = lacking > 0 ? lacking : shortage.requested
+            demand.missingQuantity = shortage.lacking
             demand.missingUnits = (measures[item] ?? .piece).units(in: demand.missingQuantity)
             for item in [item, .all] {
                 missing[LevelKey(location: location, item: item), default: RefusedDemand()].add(
@@ -306,29 +327,5 @@ struct ReportWriter {
 }
 
 extension Statement {
-    fileprivate func bind(_ index: Int32, flag: Bool) { bind(index, Int64(flag ? 1 : 0)) }
-}
-
-extension DatabaseReader {
-    /// Reads the first rows of a range that were not dropped, from the database or from volumes.
-    ///
-    /// It returns few enough rows for one short transaction.
-    func reportRows(_ range: ClosedRange<UInt64>) throws(DatabaseError) -> [JournalRow] {
-        let batchRows = 1_000
-        var budget = JournalPageBudget(rows: batchRows)
-        guard range.lowerBound <= (try rows.cut().sequence) else {
-            return try journal(range, limit: batchRows) { row in
-                budget.take(row)
-                return budget.isFull
-            }
-        }
-        var found: [JournalRow] = []
-        let kept = try sequences(nil, in: range, newestFirst: false, limit: batchRows)
-        for sequence in kept where !budget.isFull {
-            let row = try anyRow(sequence)
-            budget.take(row)
-            found.append(row)
-        }
-        return found
-    }
+    func bind(_ index: Int32, flag: Bool) { bind(index, Int64(flag ? 1 : 0)) }
 }

@@ -81,6 +81,14 @@ extension TillResponder {
                 $0.writeCounted($1, stocks[$1.total.sku], measures)
             }
             endPage(of: lines.count, last: lines.last?.total.sku.text)
+        case .countList:
+            await countLists.refresh(olderThan: limits.countListAge)
+            return Reply(json: try await TillListCounter(responder: self).listJSON())
+        case .countAttempt:
+            guard let sku = SKU(listQuery.text) else {
+                throw HTTPProblem.invalid("sku", "is required")
+            }
+            return Reply(json: try await TillListCounter(responder: self).begin(sku))
         case .pickUps:
             let found = try await pickUps(listQuery)
             body.writeList("{\"pickups\":", found) { $0.writePickUp($1, measures) }
@@ -117,8 +125,7 @@ extension TillResponder {
             )
         case .live: body.writeStaticString("{\"live\":true}")
         case .write, .codes, .transferRequest, .exchange, .refundQuote, .pickUpQuote, .session,
-            .file, .changes,
-            .other:
+            .listCount, .file, .changes, .other:
             throw HTTPProblem.notFound
         }
         body.writeStaticString("\n")
@@ -177,7 +184,7 @@ struct ListQuery {
                 throw .invalid(name, "is given more than once")
             }
             switch name {
-            case "q", "code":
+            case "q", "code", "sku":
                 let bytesMax = name == "q" ? Self.textBytesMax : Barcode.bytesMax
                 guard value.utf8.count <= bytesMax else {
                     throw .invalid(name, "must be at most \(bytesMax) bytes")
@@ -215,6 +222,7 @@ struct ListQuery {
         switch route {
         case .items: ["q", "limit", "group"]
         case .scan: ["code"]
+        case .countAttempt: ["sku"]
         case .pickUps: ["q", "after", "limit"]
         case .transfers, .purchaseOrders, .openCount, .receipts: ["after", "limit"]
         default: []

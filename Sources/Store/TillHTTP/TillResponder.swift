@@ -20,6 +20,7 @@ import Foundation
 /// Handles the HTTP requests to a store's agent: the till's API and page, and monitoring.
 final class TillResponder: HTTPResponder {
     let agent: any TillService
+    let countLists: CountListCache
     let limits: TillLimits
     private let hosts: AcceptedHosts
     /// Nil with `--access open`.
@@ -32,6 +33,7 @@ final class TillResponder: HTTPResponder {
 
     init(
         agent: any TillService,
+        countLists: CountListCache,
         limits: TillLimits,
         hosts: AcceptedHosts,
         isSecure: Bool,
@@ -40,6 +42,7 @@ final class TillResponder: HTTPResponder {
     ) {
         self.forward = forward
         self.agent = agent
+        self.countLists = countLists
         self.limits = limits
         self.hosts = hosts
         self.authorizer = authorizer
@@ -52,8 +55,7 @@ final class TillResponder: HTTPResponder {
         } catch let problem as HTTPProblem {
             return problem.reply.response(isShared: false)
         } catch is AgentStopped {
-            let problem = HTTPProblem(.notReady, detail: "the agent is stopping")
-            return problem.reply.response(isShared: false)
+            return HTTPProblem.agentStopping.reply.response(isShared: false)
         }
     }
 
@@ -69,7 +71,7 @@ final class TillResponder: HTTPResponder {
             throw HTTPProblem.methodNotAllowed(allow: route.allow)
         }
         switch route {
-        case .write, .codes, .transferRequest, .exchange, .refundQuote, .pickUpQuote:
+        case .write, .codes, .transferRequest, .exchange, .refundQuote, .pickUpQuote, .listCount:
             guard QueryParameters(query).allSatisfy({ $0.name == Parameter.measured }) else {
                 throw HTTPProblem.invalidQuery("this route accepts no query parameters")
             }
@@ -136,6 +138,9 @@ final class TillResponder: HTTPResponder {
             )
         case .exchange: tillRequest = try TillBody.exchange(value, id: id, at: agent.location)
         case .transferRequest: return try await requestTransfer(value, id: id)
+        case .listCount:
+            let count = try BodyMembers.parse(value, at: agent.location, ListCount.body.read)
+            return Reply(json: try await TillListCounter(responder: self).finish(count, id: id))
         default: return try await attachCode(value, id: id)
         }
         try caller.check(tillRequest.command, by: grant)
@@ -152,7 +157,7 @@ final class TillResponder: HTTPResponder {
     }
 
     /// Submits a request to the agent; if the agent stops meanwhile, the outcome is unknown and the till must retry.
-    private func answer(_ request: TillRequest) async throws(HTTPProblem) -> TillAnswer {
+    func answer(_ request: TillRequest) async throws(HTTPProblem) -> TillAnswer {
         do {
             return try await agent.submit(request)
         } catch {
@@ -180,5 +185,19 @@ final class TillResponder: HTTPResponder {
     /// Returns the current time by this machine's clock.
     static func now() -> LogTime {
         LogTime(microseconds: UInt64(max(0, Date().timeIntervalSince1970) * 1_000_000))
+    }
+}
+
+extension HTTPProblem {
+    static let agentStopping = HTTPProblem(.notReady, detail: "the agent is stopping")
+}
+
+extension Reply {
+    init(json: JSONValue) {
+        self.init(
+            status: 200,
+            contentType: TillResponder.json,
+            body: ByteBuffer(string: json.rendered + "\n")
+        )
     }
 }

@@ -23,6 +23,12 @@ enum TillRoute {
     /// The receipts of a day.
     case receipts(day: String)
     case openCount
+    /// Today's list of items to count.
+    case countList
+    /// Begins the count of one of those items.
+    case countAttempt
+    /// Ends such a count.
+    case listCount
     case items
     case item(SKU)
     /// An item's stock at the other locations.
@@ -65,6 +71,8 @@ enum TillRoute {
             Reference(parts[2]).map(TillRoute.sale) ?? .other
         case 3 where parts[0] == "v1" && parts[1] == "days": .day(parts[2])
         case 3 where parts == ["v1", "counts", "open"]: .openCount
+        case 3 where parts == ["v1", "count-list", "attempt"]: .countAttempt
+        case 3 where parts == ["v1", "count-list", "counts"]: .listCount
         case 4 where parts[0] == "v1": action(parts[1], parts[2], parts[3])
         default: .other
         }
@@ -79,6 +87,7 @@ enum TillRoute {
         case "refunds:quote": .refundQuote
         case "locations": .locations
         case "counts": .write(.count)
+        case "count-list": .countList
         case "damage": .write(.damage)
         case "write-offs": .write(.writeOff)
         case "adjustments": .write(.adjustment)
@@ -116,7 +125,8 @@ enum TillRoute {
     /// The methods that the route supports, as the `Allow` header lists them.
     var allow: String {
         switch self {
-        case .write, .codes, .transferRequest, .exchange, .refundQuote, .pickUpQuote, .session:
+        case .write, .codes, .transferRequest, .exchange, .refundQuote, .pickUpQuote, .listCount,
+            .session:
             "POST"
         default: "GET, HEAD"
         }
@@ -125,10 +135,10 @@ enum TillRoute {
     /// The permission that a caller needs for this route.
     var need: AccessNeed {
         switch self {
-        case .write, .codes, .transferRequest, .exchange: .shop
+        case .write, .codes, .transferRequest, .exchange, .listCount: .shop
         case .items, .item, .stockElsewhere, .scan, .locations: .goods
         case .pickUps, .transfers, .purchaseOrders, .status, .changes, .sale, .refundQuote, .day,
-            .receipts, .openCount, .pickUpQuote:
+            .receipts, .openCount, .pickUpQuote, .countList, .countAttempt:
             .books
         case .metrics: .operations
         // The page is static and fetches its data separately, and health probes have no credentials.

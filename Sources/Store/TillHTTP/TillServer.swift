@@ -24,6 +24,8 @@ package struct TillLimits: Sendable {
     package var followEvery = Duration.milliseconds(500)
     /// The interval at which a status stream repeats an unchanged status.
     package var heartbeatEvery = Duration.seconds(10)
+    /// The age from which a request for the count list gets it from the cluster again.
+    package var countListAge = Duration.seconds(5)
 
     package init(listener: ListenerLimits = ListenerLimits()) { self.listener = listener }
 }
@@ -38,6 +40,7 @@ package struct TillServer: Service {
     /// Creates the server, which starts listening in `run`.
     /// - Parameters:
     ///   - agent: The store's agent.
+    ///   - countLists: The store's count lists; without them, the tills get none.
     ///   - host: The address to listen on; by default, this machine only.
     ///   - port: The port to listen on; 0 lets the system choose.
     ///   - limits: The limits on tills' requests and connections.
@@ -49,6 +52,7 @@ package struct TillServer: Service {
     ///   - onServerRunning: Called with the bound address once the server listens.
     package init(
         agent: any TillService,
+        countLists: CountListCache? = nil,
         host: String = "127.0.0.1",
         port: Int = 8090,
         limits: TillLimits = TillLimits(),
@@ -62,6 +66,7 @@ package struct TillServer: Service {
         server = HTTPListener(
             TillResponder(
                 agent: agent,
+                countLists: countLists ?? CountListCache(agent: agent),
                 limits: limits,
                 hosts: hosts,
                 isSecure: prepareChannel != nil,

@@ -103,6 +103,10 @@ package final class Statement {
         bind(index, Int64(value))
     }
 
+    package func bind(_ index: Int32, real value: Double) {
+        note(sqlite3_bind_double(handle, index, value))
+    }
+
     package func bindNull(_ index: Int32) {
         note(sqlite3_bind_null(handle, index))
     }
@@ -147,6 +151,10 @@ package final class Statement {
 
     package func unsigned(_ column: Int32) -> UInt64 {
         UInt64(bitPattern: integer(column))
+    }
+
+    package func real(_ column: Int32) -> Double {
+        sqlite3_column_double(handle, column)
     }
 
     package func isNull(_ column: Int32) -> Bool {

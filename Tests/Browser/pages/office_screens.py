@@ -15,6 +15,7 @@ from pages.window import SHIFT
 LONG_TITLE = "Hand-thrown stoneware serving bowl with a reactive glaze, extra large, 32 cm"
 LISTS = ["", "/products", "/stock", "/stock/movements", "/transfers", "/counts", "/orders", "/orders?list=picking", "/stores",
          "/conflicts", "/reports", "/reports/best-sellers", "/reports/idle-stock", "/reports/stockouts", "/reports/refused-demand",
+         "/reports/lost-sales", "/reports/accuracy", "/reports/last-counted", "/counts/lisbon/list",
          "/costs", "/costs/margin", "/costs/uncosted", "/reorder?filter=all", "/files", "/purchases", "/invoices", "/suppliers"]
 
 #: Stock can't have been idle for weeks on a new node, so the screen gets this answer.

@@ -78,7 +78,7 @@ def office_settings_brand_the_pages_and_survive_a_restart(shop: Shop) -> None:
             one.assert_readable(page, "settings")
         assert one.get("/v1/order-policy") == {"unpaidMinutes": 24_000, "recipientDays": 90}
         assert one.get("/v1/settings") == {
-            "timeZone": "UTC", "currency": "EUR", "requestMinutes": 0, "backingDays": 5, "shopName": NAME,
+            "timeZone": "UTC", "currency": "EUR", "requestMinutes": 0, "backingDays": 5, "dailyCounts": 0, "shopName": NAME,
             "imageHosts": f"{host} https://images.example.com"}
 
         assert one.node.end() == 0

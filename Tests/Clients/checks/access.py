@@ -14,7 +14,7 @@ from google.protobuf import message_factory
 
 from estoque.v1 import (access_pb2, access_pb2_grpc, books_pb2, cluster_pb2, commands_pb2, ledger_pb2, orders_pb2,
                         purchasing_pb2, purchasing_types_pb2, reads_pb2, store_types_pb2, stores_pb2, types_pb2)
-from estoque.v1 import cost_pb2, measures_pb2, reordering_pb2
+from estoque.v1 import cost_pb2, counting_pb2, measures_pb2, reordering_pb2
 from checks.apart import Folders, apart, fetch
 from checks.asking import ask, line, make, make_store, new_id, new_item, new_location, taken_apart
 from checks.harness import check, eventually
@@ -37,7 +37,7 @@ SERVICES = [module.DESCRIPTOR.services_by_name[name] for module, name in (
     (ledger_pb2, "LedgerService"), (reads_pb2, "StockService"), (books_pb2, "BookService"),
     (stores_pb2, "StoreService"), (cluster_pb2, "ClusterService"), (access_pb2, "AccessService"),
     (purchasing_pb2, "PurchasingService"), (orders_pb2, "OrderService"), (cost_pb2, "CostService"),
-    (measures_pb2, "MeasureService"), (reordering_pb2, "ReorderService"))]
+    (measures_pb2, "MeasureService"), (reordering_pb2, "ReorderService"), (counting_pb2, "CountService"))]
 
 
 def tried(kind, /, **fields):
@@ -130,6 +130,7 @@ METHODS = {
     "ListPurchaseOrders": (BOOKS, lambda p: purchasing_pb2.ListPurchaseOrdersRequest()),
     "ListInvoices": (BOOKS, lambda p: purchasing_pb2.ListInvoicesRequest()),
     "ListSuggestions": (BOOKS, lambda p: reordering_pb2.ListSuggestionsRequest()),
+    "GetCountLists": (BOOKS, lambda p: counting_pb2.GetCountListsRequest(location_id=p.location)),
     "GetMinimums": (BOOKS, lambda p: reordering_pb2.GetMinimumsRequest(levels=[{"sku": p.sku, "location_id": p.location}])),
     "ListReorderPoints": (BOOKS, lambda p: purchasing_pb2.ListReorderPointsRequest()),
     "AtomicBatch": (SHOP, lambda p: tried("AtomicBatch", commands=[
@@ -212,7 +213,7 @@ ROUTES = {
     "/v1/stores/{location}": BOOKS, "/v1/conflicts": BOOKS, "/v1/cluster": OPERATIONS, "/metrics": OPERATIONS,
     "/v1/stock/{location}/{sku}?as_of=1": ALL, "/v1/reports/stock-value": BOOKS, "/v1/reports/costs": BOOKS,
     "/v1/suppliers": BOOKS, "/v1/supplier-items": BOOKS, "/v1/purchase-orders?state=all": BOOKS, "/v1/invoices?key=k": BOOKS,
-    "/v1/reorder-points?sku={sku}": BOOKS,
+    "/v1/reorder-points?sku={sku}": BOOKS, "/v1/count-list?location={location}": BOOKS,
     "/v1/orders/none": BOOKS, "/v1/sales:find?number=none": BOOKS, "/v1/order-policy": BOOKS, "/v1/settings": BOOKS, "/v1/access": OPERATIONS,
 }
 

@@ -43,7 +43,7 @@ TWINS = {
     "/v1/invoices:check": "BookInvoice", "/v1/invoices:import": "BookInvoice",
     "/v1/reorder-points": "SetReorderPoints", "/v1/suppliers": "ListSuppliers", "/v1/supplier-items": "ListSupplierItems",
     "/v1/purchase-orders?state=all": "ListPurchaseOrders", "/v1/invoices?key=k": "ListInvoices",
-    "/v1/reorder-points?sku={sku}": "ListReorderPoints",
+    "/v1/reorder-points?sku={sku}": "ListReorderPoints", "/v1/count-list?location={location}": "GetCountLists",
     "/v1/opening-costs": "SetOpeningCost", "/v1/reports/stock-value": "GetStockValue", "/v1/reports/costs": "GetCosts",
     "/v1/deliveries:reverse": "ReverseDelivery", "/v1/deliveries:correct-cost": "CorrectCost", "/v1/invoices:take-back": "TakeBackInvoice",
     "/v1/items:rename": "RenameItem", "/v1/items:change-unit": "ChangeUnit",

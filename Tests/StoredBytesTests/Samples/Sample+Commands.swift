@@ -292,6 +292,7 @@ extension Sample {
             [
                 "a currency": { $0.currency = "EUR" }, "a removal": { $0.timeZone = "" },
                 "waiting times": { ($0.requestMinutes, $0.backingDays) = (174, 5) },
+                "daily counts": { $0.dailyCounts = 36 },
                 "a brand": {
                     ($0.shopName, $0.imageHosts) = ("Loja", "https://a.example")
                     $0.logo = Logo(bytes: [0xFF, 0xD8, 0xFF, 1])

@@ -71,6 +71,7 @@ extension Sample {
                 "settings with waiting times",
                 .settings(LedgerSettings(requestMinutes: 288, backingDays: 4))
             ),
+            ("settings with daily counts", .settings(LedgerSettings(dailyCounts: 35))),
             (
                 "settings with a brand",
                 .settings(

@@ -1,6 +1,7 @@
 // swift-format-ignore-file
 // Made by Protos/generate-mappings; do not edit.
 
+import Counting
 import Foundation
 package import Ledger
 import SwiftProtobuf
@@ -1417,7 +1418,8 @@ extension SetSettings {
             backingDays: proto.hasBackingDays ? proto.backingDays : nil,
             shopName: proto.hasShopName ? proto.shopName : nil,
             logo: proto.hasLogo ? Logo(bytes: Array(proto.logo)) : nil,
-            imageHosts: proto.hasImageHosts ? proto.imageHosts : nil
+            imageHosts: proto.hasImageHosts ? proto.imageHosts : nil,
+            dailyCounts: proto.hasDailyCounts ? proto.dailyCounts : nil
         )
     }
 }
@@ -1432,6 +1434,7 @@ extension ProtoSetSettingsRequest: CommandMessage {
         if let some = value.shopName { self.shopName = some }
         if let some = value.logo { self.logo = Data(some.bytes) }
         if let some = value.imageHosts { self.imageHosts = some }
+        if let some = value.dailyCounts { self.dailyCounts = some }
     }
 
     func payload(_ reader: inout FieldReader) -> SetSettings {
@@ -2739,6 +2742,61 @@ extension ProtoReorderSuggestion {
     }
 }
 
+extension CountList.Entry {
+    init(_ proto: ProtoCountList.Entry, _ reader: inout FieldReader, at path: @autoclosure () -> String) {
+        let measure = Measure(
+            unit: proto.unit,
+            decimals: Int(clamping: proto.decimals)
+        )
+        self.init(
+            sku: reader.identifier(proto.sku, path() + "sku"),
+            name: proto.name,
+            measure: measure,
+            reason: CountReason(rawValue: proto.reason) ?? .value,
+            lastCounted: proto.hasLastCountedUs ? LogTime(microseconds: proto.lastCountedUs) : nil,
+            isCounted: proto.isCounted
+        )
+    }
+}
+
+extension ProtoCountList.Entry {
+    package init(_ value: CountList.Entry) {
+        self.init()
+        self.sku = value.sku.text
+        self.name = value.name
+        self.unit = value.measure.unit
+        self.decimals = .init(clamping: value.measure.decimals)
+        self.reason = value.reason.rawValue
+        if let some = value.lastCounted { self.lastCountedUs = some.microseconds }
+        self.isCounted = value.isCounted
+    }
+}
+
+extension CountList {
+    init(_ proto: ProtoCountList, _ reader: inout FieldReader, at path: @autoclosure () -> String) {
+        self.init(
+            day: reader.date(proto.day, path() + "day"),
+            entries: proto.entries.enumerated().map { index, element in CountList.Entry(element, &reader, at: path() + "entries[\(index)].") },
+            ends: LogTime(microseconds: proto.endsUs)
+        )
+    }
+
+    package init?(_ proto: ProtoCountList) {
+        var reader = FieldReader()
+        self.init(proto, &reader, at: "")
+        guard reader.isClean else { return nil }
+    }
+}
+
+extension ProtoCountList {
+    package init(_ value: CountList) {
+        self.init()
+        self.day = value.day.description
+        self.entries = value.entries.map { ProtoCountList.Entry($0) }
+        self.endsUs = value.ends.microseconds
+    }
+}
+
 extension StockWorth {
     package init(_ proto: ProtoStockWorth) {
         self.init()
@@ -3389,6 +3447,17 @@ extension ProtoGetCostsRequest: MethodRequest {
     package typealias Response = ProtoGetCostsResponse
     package static let path = ServicePath.getCosts
 }
+
+extension ServicePath {
+    package static let getCountLists = "/estoque.v1.CountService/GetCountLists"
+}
+
+extension ProtoGetCountListsRequest: MethodRequest {
+    package typealias Response = ProtoGetCountListsResponse
+    package static let path = ServicePath.getCountLists
+}
+
+extension ProtoGetCountListsResponse: StampedResponse {}
 
 extension ServicePath {
     package static let batch = "/estoque.v1.LedgerService/Batch"

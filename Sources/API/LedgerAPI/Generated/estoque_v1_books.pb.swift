@@ -1055,6 +1055,16 @@ package nonisolated struct ProtoSetSettingsRequest: Sendable {
   /// Clears the value of `imageHosts`. Subsequent reads from it will return its default value.
   package mutating func clearImageHosts() {self._imageHosts = nil}
 
+  /// The number of items that each location is asked to count a day, from 5 to 500; 0 means 20.
+  package var dailyCounts: Int32 {
+    get {_dailyCounts ?? 0}
+    set {_dailyCounts = newValue}
+  }
+  /// Returns true if `dailyCounts` has been explicitly set.
+  package var hasDailyCounts: Bool {self._dailyCounts != nil}
+  /// Clears the value of `dailyCounts`. Subsequent reads from it will return its default value.
+  package mutating func clearDailyCounts() {self._dailyCounts = nil}
+
   package var validateOnly: Bool = false
 
   package var unknownFields = SwiftProtobuf.UnknownStorage()
@@ -1068,6 +1078,7 @@ package nonisolated struct ProtoSetSettingsRequest: Sendable {
   fileprivate var _shopName: String? = nil
   fileprivate var _logo: Data? = nil
   fileprivate var _imageHosts: String? = nil
+  fileprivate var _dailyCounts: Int32? = nil
 }
 
 package nonisolated struct ProtoGetSettingsRequest: Sendable {
@@ -1120,6 +1131,8 @@ package nonisolated struct ProtoGetSettingsResponse: Sendable {
   package var logo: Data = Data()
 
   package var imageHosts: String = String()
+
+  package var dailyCounts: Int32 = 0
 
   package var unknownFields = SwiftProtobuf.UnknownStorage()
 
@@ -2776,7 +2789,7 @@ nonisolated extension ProtoGetRetentionResponse: SwiftProtobuf.Message, SwiftPro
 
 nonisolated extension ProtoSetSettingsRequest: SwiftProtobuf.Message, SwiftProtobuf._MessageImplementationBase, SwiftProtobuf._ProtoNameProviding {
   package static let protoMessageName: String = _protobuf_package + ".SetSettingsRequest"
-  package static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{3}request_id\0\u{1}actor\0\u{3}time_zone\0\u{1}currency\0\u{3}request_minutes\0\u{3}backing_days\0\u{3}shop_name\0\u{1}logo\0\u{3}image_hosts\0\u{4}\u{6}validate_only\0")
+  package static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{3}request_id\0\u{1}actor\0\u{3}time_zone\0\u{1}currency\0\u{3}request_minutes\0\u{3}backing_days\0\u{3}shop_name\0\u{1}logo\0\u{3}image_hosts\0\u{3}daily_counts\0\u{4}\u{5}validate_only\0")
 
   package mutating func decodeMessage<D: SwiftProtobuf.Decoder>(decoder: inout D) throws {
     while let fieldNumber = try decoder.nextFieldNumber() {
@@ -2793,6 +2806,7 @@ nonisolated extension ProtoSetSettingsRequest: SwiftProtobuf.Message, SwiftProto
       case 7: try { try decoder.decodeSingularStringField(value: &self._shopName) }()
       case 8: try { try decoder.decodeSingularBytesField(value: &self._logo) }()
       case 9: try { try decoder.decodeSingularStringField(value: &self._imageHosts) }()
+      case 10: try { try decoder.decodeSingularInt32Field(value: &self._dailyCounts) }()
       case 15: try { try decoder.decodeSingularBoolField(value: &self.validateOnly) }()
       default: break
       }
@@ -2831,6 +2845,9 @@ nonisolated extension ProtoSetSettingsRequest: SwiftProtobuf.Message, SwiftProto
     try { if let v = self._imageHosts {
       try visitor.visitSingularStringField(value: v, fieldNumber: 9)
     } }()
+    try { if let v = self._dailyCounts {
+      try visitor.visitSingularInt32Field(value: v, fieldNumber: 10)
+    } }()
     if self.validateOnly != false {
       try visitor.visitSingularBoolField(value: self.validateOnly, fieldNumber: 15)
     }
@@ -2847,6 +2864,7 @@ nonisolated extension ProtoSetSettingsRequest: SwiftProtobuf.Message, SwiftProto
     if lhs._shopName != rhs._shopName {return false}
     if lhs._logo != rhs._logo {return false}
     if lhs._imageHosts != rhs._imageHosts {return false}
+    if lhs._dailyCounts != rhs._dailyCounts {return false}
     if lhs.validateOnly != rhs.validateOnly {return false}
     if lhs.unknownFields != rhs.unknownFields {return false}
     return true
@@ -2889,7 +2907,7 @@ nonisolated extension ProtoGetSettingsRequest: SwiftProtobuf.Message, SwiftProto
 
 nonisolated extension ProtoGetSettingsResponse: SwiftProtobuf.Message, SwiftProtobuf._MessageImplementationBase, SwiftProtobuf._ProtoNameProviding {
   package static let protoMessageName: String = _protobuf_package + ".GetSettingsResponse"
-  package static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{3}time_zone\0\u{1}currency\0\u{1}stamp\0\u{3}request_minutes\0\u{3}backing_days\0\u{3}shop_name\0\u{1}logo\0\u{3}image_hosts\0")
+  package static let _protobuf_nameMap = SwiftProtobuf._NameMap(bytecode: "\0\u{3}time_zone\0\u{1}currency\0\u{1}stamp\0\u{3}request_minutes\0\u{3}backing_days\0\u{3}shop_name\0\u{1}logo\0\u{3}image_hosts\0\u{3}daily_counts\0")
 
   package mutating func decodeMessage<D: SwiftProtobuf.Decoder>(decoder: inout D) throws {
     while let fieldNumber = try decoder.nextFieldNumber() {
@@ -2905,6 +2923,7 @@ nonisolated extension ProtoGetSettingsResponse: SwiftProtobuf.Message, SwiftProt
       case 6: try { try decoder.decodeSingularStringField(value: &self.shopName) }()
       case 7: try { try decoder.decodeSingularBytesField(value: &self.logo) }()
       case 8: try { try decoder.decodeSingularStringField(value: &self.imageHosts) }()
+      case 9: try { try decoder.decodeSingularInt32Field(value: &self.dailyCounts) }()
       default: break
       }
     }
@@ -2939,6 +2958,9 @@ nonisolated extension ProtoGetSettingsResponse: SwiftProtobuf.Message, SwiftProt
     if !self.imageHosts.isEmpty {
       try visitor.visitSingularStringField(value: self.imageHosts, fieldNumber: 8)
     }
+    if self.dailyCounts != 0 {
+      try visitor.visitSingularInt32Field(value: self.dailyCounts, fieldNumber: 9)
+    }
     try unknownFields.traverse(visitor: &visitor)
   }
 
@@ -2951,6 +2973,7 @@ nonisolated extension ProtoGetSettingsResponse: SwiftProtobuf.Message, SwiftProt
     if lhs.shopName != rhs.shopName {return false}
     if lhs.logo != rhs.logo {return false}
     if lhs.imageHosts != rhs.imageHosts {return false}
+    if lhs.dailyCounts != rhs.dailyCounts {return false}
     if lhs.unknownFields != rhs.unknownFields {return false}
     return true
   }

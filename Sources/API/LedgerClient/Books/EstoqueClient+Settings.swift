@@ -38,7 +38,8 @@ extension EstoqueClient {
                 backingDays: $0.backingDays,
                 shopName: $0.shopName,
                 logo: Logo(bytes: Array($0.logo)),
-                imageHosts: $0.imageHosts
+                imageHosts: $0.imageHosts,
+                dailyCounts: $0.dailyCounts
             )
         }
     }

@@ -174,6 +174,10 @@ final class AgentDestination: Destination {
         let entered = try await changed?.stage(&findings, settings.quarantineFile, in: self) ?? []
         let lost = findings.lost.map { ["row": JSONValue($0.values)] as JSONValue }
         try await settings.lostFile.append(lost, to: &findings, in: self)
+        for index in findings.batch.entries.indices
+        where findings.batch.entries[index].kind == .count {
+            findings.batch.entries[index].document = .copiedBalance
+        }
         if let trouble = try await agent.book(findings.batch) { throw SourceError(trouble.problem) }
         let corrected = findings.comparison.map { $0.isCorrected ? $0.differing.count : 0 } ?? 0
         state.withLock { state in

@@ -23,7 +23,12 @@ struct ReorderingMode {
     init(_ file: RetailFile) { self.file = file }
 
     func run(as format: OutputFormat) throws {
-        let items = try readItems()
+        let items = try RetailDemand.goods(in: file).map { goods in
+            Backtest.Item(
+                price: goods.price,
+                lines: goods.demands.map { Backtest.Line(time: $0.time, quantity: $0.quantity) }
+            )
+        }
         let backtest = Backtest(items)
         guard backtest.days > 0 else {
             throw CommandFailure("\(file.path) must cover more than \(Backtest.warmUpDays) days")
@@ -62,22 +67,5 @@ struct ReorderingMode {
             tables: [table],
             notes: ["\(items.count) items over \(backtest.days) days."]
         ).print(as: format)
-    }
-
-    /// Returns the goods in the order of their SKUs, each at its median price.
-    private func readItems() throws -> [Backtest.Item] {
-        var found: [SKU: (lines: [Backtest.Line], prices: [Double])] = [:]
-        try RetailDemand.forEach(in: file) { demand, price in
-            // Postage and fees have codes that begin with a letter, and stock corrections have no price.
-            guard demand.sku.text.first?.isNumber == true, let price = Double(price),
-                price > 0, price < 1e9
-            else { return }
-            found[demand.sku, default: ([], [])].lines
-                .append(Backtest.Line(time: demand.time, quantity: demand.quantity))
-            found[demand.sku]?.prices.append(price)
-        }
-        return found.sorted { $0.key.text < $1.key.text }.map { _, item in
-            Backtest.Item(price: item.prices.sorted()[item.prices.count / 2], lines: item.lines)
-        }
     }
 }

@@ -26,6 +26,22 @@ struct RetailDemand {
         return demands
     }
 
+    /// Returns the demand for each of the goods in the order of their SKUs, with their median price.
+    static func goods(in file: RetailFile) throws -> [(price: Double, demands: [Demand])] {
+        var found: [SKU: (prices: [Double], demands: [Demand])] = [:]
+        try forEach(in: file) { demand, price in
+            // Postage and fees have codes that begin with a letter, and stock corrections have no price.
+            guard demand.sku.text.first?.isNumber == true, let price = Double(price),
+                price > 0, price < 1e9
+            else { return }
+            found[demand.sku, default: ([], [])].demands.append(demand)
+            found[demand.sku]?.prices.append(price)
+        }
+        return found.sorted { $0.key.text < $1.key.text }.map { _, item in
+            (item.prices.sorted()[item.prices.count / 2], item.demands)
+        }
+    }
+
     /// Calls `body` with each line's demand and the text of its unit price.
     static func forEach(in file: RetailFile, _ body: (Demand, String) -> Void) throws {
         do {

@@ -35,6 +35,9 @@ struct SimulateCommand: ParsableCommand {
             With --reordering, the same file is replayed on one shelf for each item, which is refilled by suggested \
             or by fixed minimums and maximums. It reports the share of demand that was served, and the stock's value.
 
+            With --counts, ten stores lose goods unseen for a year, and count 20 items a day by rotation or by the \
+            count list. It reports wrong lookups, and orders whose goods weren't found.
+
             Exit codes: 0 if everything passed; 1 if an invariant, an expectation or 'converge' failed, or the output \
             differs from the golden file; 2 if the arguments or a script are invalid, and nothing ran.
 
@@ -51,14 +54,17 @@ struct SimulateCommand: ParsableCommand {
     @OptionGroup var study: StudyOptions
 
     func validate() throws {
-        let studies = [study.disconnections, study.shelfAccuracy, study.parcels, study.reordering]
-            .map { $0 != nil }
+        let studies = [
+            study.disconnections, study.shelfAccuracy, study.parcels, study.reordering,
+            study.counts,
+        ]
+        .map { $0 != nil }
         let modeCount = ([scripts.isSelected, seeds.isSelected] + studies).filter { $0 }.count
         guard modeCount == 1 else {
             throw ValidationError(
                 modeCount > 1
-                    ? "Give only one of --script, --seed, --disconnections, --shelf-accuracy, --parcels and --reordering."
-                    : "Give --seed N, --script FILE…, --disconnections FILE, --shelf-accuracy FILE, --parcels FILE or --reordering FILE."
+                    ? "Give only one of --script, --seed, --disconnections, --shelf-accuracy, --parcels, --reordering and --counts."
+                    : "Give --seed N, --script FILE…, --disconnections FILE, --shelf-accuracy FILE, --parcels FILE, --reordering FILE or --counts FILE."
             )
         }
         if !scripts.isSelected, scripts.golden != nil || scripts.update {
@@ -66,7 +72,7 @@ struct SimulateCommand: ParsableCommand {
         }
         if study.output != .table, !studies.contains(true) {
             throw ValidationError(
-                "--output requires --disconnections, --shelf-accuracy, --parcels or --reordering."
+                "--output requires --disconnections, --shelf-accuracy, --parcels, --reordering or --counts."
             )
         }
         try scripts.validateTogether()
@@ -84,6 +90,8 @@ struct SimulateCommand: ParsableCommand {
             try ParcelsMode(study.file(at: file)).run(as: study.output)
         } else if let file = study.reordering {
             try ReorderingMode(study.file(at: file)).run(as: study.output)
+        } else if let file = study.counts {
+            try CountsMode(study.file(at: file)).run(as: study.output)
         } else if seeds.agents {
             try AgentSeedRun(seeds, isTraced: scripts.trace).run()
         } else {

@@ -46,6 +46,16 @@ struct StudyOptions: ParsableArguments {
 
     @Option(
         name: .long,
+        help: ArgumentHelp(
+            "Replay this Online Retail file with unseen losses, and compare ways of choosing what to count.",
+            valueName: "file"
+        ),
+        completion: .file(extensions: ["csv", "xz", "gz"])
+    )
+    var counts: String?
+
+    @Option(
+        name: .long,
         help: "The output format of the replays of a file: table or json."
     )
     var output: OutputFormat = .table

@@ -119,7 +119,8 @@ extension CommandGenerator {
             logo: rarely(20)
                 ? Logo(bytes: Array("<svg/>".utf8))
                 : chance.pick([nil, Logo(), Logo(bytes: [0xFF, 0xD8, 0xFF, 0xE0])]),
-            imageHosts: rarely(20) ? "*" : chance.pick([nil, "", "https://a.example http://b:81"])
+            imageHosts: rarely(20) ? "*" : chance.pick([nil, "", "https://a.example http://b:81"]),
+            dailyCounts: rarely(20) ? 4 : chance.pick([nil, 0, 30])
         )
     }
 

@@ -91,6 +91,7 @@ enum NaiveForm {
             [0, 3].contains(command.currency?.count ?? 0)
                 && (0...60 * 1_440).contains(command.requestMinutes ?? 0)
                 && (0...60).contains(command.backingDays ?? 0)
+                && (command.dailyCounts ?? 0 == 0 || (5...500).contains(command.dailyCounts ?? 0))
                 && command.shopName?.contains("\n") != true
                 && command.logo?.bytes.first != UInt8(ascii: "<")
                 && command.imageHosts?.contains("*") != true

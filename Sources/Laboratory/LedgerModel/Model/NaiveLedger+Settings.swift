@@ -15,6 +15,7 @@ extension NaiveLedger {
         settings.timeZone = edit.timeZone ?? settings.timeZone
         settings.currency = edit.currency ?? settings.currency
         settings.requestMinutes = edit.requestMinutes ?? settings.requestMinutes
+        settings.dailyCounts = edit.dailyCounts ?? settings.dailyCounts
         settings.backingDays = edit.backingDays ?? settings.backingDays
         settings.shopName = edit.shopName ?? settings.shopName
         settings.logo = edit.logo ?? settings.logo

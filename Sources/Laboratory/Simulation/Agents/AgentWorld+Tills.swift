@@ -65,21 +65,7 @@ extension AgentWorld {
                     )
                     return .fulfill(Fulfill(reservation: order.id, lines: [weight]))
                 } ?? .sell(Sell(lines: [line]))
-        case 10:
-            let counted = Quantity(chance.number(in: 0...40))
-            command = .count(
-                Count(
-                    lines: [
-                        CountLine(
-                            sku: sku,
-                            location: agent.location,
-                            counted: counted,
-                            book: 0
-                        )
-                    ]
-                )
-            )
-            return TillRequest(id: id, command: command, countsAgainstBook: true)
+        case 10: return countRequest(of: sku, at: agent, id: id)
         case 11:
             command = .markUnavailable(
                 MarkUnavailable(lines: [line], reason: Reference(unchecked: "BROKEN"))
@@ -116,6 +102,7 @@ extension AgentWorld {
         case .done(let receipt):
             statistics.done += 1
             try checkOverdraft(of: receipt, for: request, at: agent)
+            try checkListCount(of: receipt, for: request)
             if case .exchange(for: let returned)? = receipt.detail {
                 statistics.exchanges += 1
                 try keep(returned, at: agent)

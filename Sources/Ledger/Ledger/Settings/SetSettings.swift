@@ -13,9 +13,13 @@ public struct LedgerSettings: Equatable, Sendable {
     public var logo: Logo
     /// The origins from which the pages may load items' pictures, separated by spaces.
     public var imageHosts: String
+    /// The number of items that each location is asked to count a day, or 0 for ``defaultDailyCounts``.
+    public var dailyCounts: Int32
 
     public static let defaultRequestMinutes: Int32 = 1_440
     public static let defaultBackingDays: Int32 = 3
+    public static let defaultDailyCounts: Int32 = 20
+    public static let dailyCountsRange: ClosedRange<Int32> = 5...500
     /// The longest that a customer can be asked to wait for a decision or for goods from a backing.
     static let waitingDaysMax: Int32 = 60
 
@@ -26,7 +30,8 @@ public struct LedgerSettings: Equatable, Sendable {
         backingDays: Int32 = 0,
         shopName: String = "",
         logo: Logo = Logo(),
-        imageHosts: String = ""
+        imageHosts: String = "",
+        dailyCounts: Int32 = 0
     ) {
         self.timeZone = timeZone
         self.currency = currency
@@ -35,7 +40,11 @@ public struct LedgerSettings: Equatable, Sendable {
         self.shopName = shopName
         self.logo = logo
         self.imageHosts = imageHosts
+        self.dailyCounts = dailyCounts
     }
+
+    /// The number of items on a day's count list.
+    package var countListSize: Int { Int(dailyCounts > 0 ? dailyCounts : Self.defaultDailyCounts) }
 
     var requestTime: Milliseconds {
         Milliseconds(
@@ -57,6 +66,7 @@ public struct SetSettings: Equatable, Sendable {
     public var shopName: String?
     public var logo: Logo?
     public var imageHosts: String?
+    public var dailyCounts: Int32?
 
     public init(
         timeZone: String? = nil,
@@ -65,7 +75,8 @@ public struct SetSettings: Equatable, Sendable {
         backingDays: Int32? = nil,
         shopName: String? = nil,
         logo: Logo? = nil,
-        imageHosts: String? = nil
+        imageHosts: String? = nil,
+        dailyCounts: Int32? = nil
     ) {
         self.timeZone = timeZone
         self.currency = currency
@@ -74,6 +85,7 @@ public struct SetSettings: Equatable, Sendable {
         self.shopName = shopName
         self.logo = logo
         self.imageHosts = imageHosts
+        self.dailyCounts = dailyCounts
     }
 }
 
@@ -82,7 +94,7 @@ extension LedgerSettings: HasNumberedFields {
         .init(1, \.timeZone, default: ""), .init(2, \.currency, default: ""),
         .init(3, \.requestMinutes, default: 0), .init(4, \.backingDays, default: 0),
         .init(5, \.shopName, default: ""), .init(6, \.logo, default: Logo()),
-        .init(7, \.imageHosts, default: ""),
+        .init(7, \.imageHosts, default: ""), .init(8, \.dailyCounts, default: 0),
     ]
 }
 
@@ -115,6 +127,12 @@ extension SetSettings: LedgerCommand {
             "backing_days",
             "must be 1 to \(days), or 0 for the default"
         )
+        let counts = LedgerSettings.dailyCountsRange
+        validation.require(
+            dailyCounts.map { $0 == 0 || counts.contains($0) } ?? true,
+            "daily_counts",
+            "must be \(counts.lowerBound) to \(counts.upperBound), or 0 for the default"
+        )
         validation.check(shopName: shopName ?? "")
         validation.check(logo: logo ?? Logo())
         validation.check(imageHosts: imageHosts ?? "")
@@ -123,6 +141,7 @@ extension SetSettings: LedgerCommand {
     static let numbered: [NumberedField<Self>] = [
         .init(1, \.timeZone), .init(2, \.currency), .init(3, \.requestMinutes),
         .init(4, \.backingDays), .init(5, \.shopName), .init(6, \.logo), .init(7, \.imageHosts),
+        .init(8, \.dailyCounts),
     ]
 
     func write(to bytes: inout [UInt8]) {}
@@ -169,6 +188,7 @@ extension LedgerRules {
         settings.shopName = command.shopName ?? settings.shopName
         settings.logo = command.logo ?? settings.logo
         settings.imageHosts = command.imageHosts ?? settings.imageHosts
+        settings.dailyCounts = command.dailyCounts ?? settings.dailyCounts
         state.setStoreRecord(.settings(settings), key: .settings)
         changes.hasSettings = true
         return .done

@@ -40,6 +40,7 @@ enum MethodPermissions {
             ServicePath.exportCustomer: .operations,
             ServicePath.listSuggestions: .books,
             ServicePath.getMinimums: .books,
+            ServicePath.getCountLists: .books,
             ServicePath.listStores: .books,
             ServicePath.listConflicts: .books,
             ServicePath.listQuarantined: .books,

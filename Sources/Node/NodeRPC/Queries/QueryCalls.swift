@@ -103,6 +103,7 @@ extension LedgerServices {
                 response.currency = read.value?.currency ?? ""
                 response.requestMinutes = read.value?.requestMinutes ?? 0
                 response.backingDays = read.value?.backingDays ?? 0
+                response.dailyCounts = read.value?.dailyCounts ?? 0
                 response.shopName = read.value?.shopName ?? ""
                 response.logo = Data(read.value?.logo.bytes ?? [])
                 response.imageHosts = read.value?.imageHosts ?? ""

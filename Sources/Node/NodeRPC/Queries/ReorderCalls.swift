@@ -53,14 +53,10 @@ extension LedgerServices {
                     size: sizeOrDefault(request.pageSize),
                     token: request.pageToken.isEmpty ? nil : request.pageToken
                 )
-                // This empty read waits for the position, and gives the ledger's time and the stamp.
-                let read = try await lists.page(
-                    of: MinimumLookup([]),
-                    PageRequest(size: 1),
-                    minPosition: Position(optional: request.minPosition),
-                    deadline: deadline
-                ).get()
-                var selection = ReportQuery(now: read.value.time)
+                var (selection, stamp) = try await lists.reportQuery(
+                    including: Position(optional: request.minPosition),
+                    deadline
+                )
                 (selection.locations, selection.sku) = (location.map { [$0] } ?? viewer?.scope, sku)
                 let report = try await reports.report(selection) { (reader) throws(DatabaseError) in
                     try reader.suggestions(reorder)
@@ -68,7 +64,7 @@ extension LedgerServices {
                 var response = ProtoListSuggestionsResponse()
                 response.suggestions = report.value.rows.map(ProtoReorderSuggestion.init)
                 response.nextPageToken = report.value.nextPageToken ?? ""
-                response.stamp = ProtoReadStamp(read.stamp)
+                response.stamp = ProtoReadStamp(stamp)
                 handle.run { [bytes = response.wireBytes] in $0.respond(bytes) }
             } catch {
                 handle.fail(GRPCStatus(problem(error)))
@@ -105,5 +101,21 @@ extension LedgerServices {
             let lookup = MinimumLookup(levels)
             respond(await lists.page(of: lookup, page, minPosition: position, deadline: deadline))
         }
+    }
+}
+
+extension ListService {
+    /// Waits until the database has a position, and returns a query at the ledger's time with the read's stamp.
+    func reportQuery(
+        including position: Position?,
+        _ deadline: NIODeadline
+    ) async throws(QueryFailure) -> (ReportQuery, ReadStamp) {
+        let read = try await page(
+            of: MinimumLookup([]),
+            PageRequest(size: 1),
+            minPosition: position,
+            deadline: deadline
+        ).get()
+        return (ReportQuery(now: read.value.time), read.stamp)
     }
 }

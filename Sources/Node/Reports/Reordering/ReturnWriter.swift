@@ -16,8 +16,6 @@ struct ReturnWriter {
         coalesce((SELECT quantity FROM returned_sale AS back
             WHERE back.day = ?1 AND back.location = ?2 AND back.item = sale.item), 0)
         """
-    /// The maximum number of a sale's or an order's journal rows that are searched for its hand-overs.
-    private static let rowsMax = 200
 
     /// One level's sales on one day.
     private typealias SalesDay = (day: Day, key: LevelKey)
@@ -82,14 +80,8 @@ struct ReturnWriter {
         let (sale, order) = (row.changedSale?.id, row.reservation?.id)
         let hash = sale.map { ledger.hasher.hash($0) } ?? order.map { ledger.hasher.hash($0) }
         guard let hash else { return nil }
-        let sequences = try ledger.sequences(
-            IndexTermRange(IndexTerm(hash: hash)),
-            in: 1...row.sequence,
-            newestFirst: true,
-            limit: Self.rowsMax
-        )
         var days: [SalesDay] = []
-        for sequence in sequences {
+        for sequence in try ledger.sequences(ofDocument: hash, through: row.sequence) {
             let earlier = try ledger.anyRow(sequence)
             guard sale == nil ? earlier.reservation?.id == order : earlier.saleID == sale else {
                 continue

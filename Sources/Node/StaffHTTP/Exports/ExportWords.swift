@@ -23,6 +23,11 @@ enum ExportWords {
         "OVERSOLD": "Vendido além do estoque", "NEGATIVE_ON_HAND": "Estoque negativo",
         "UNKNOWN_ITEM": "Produto desconhecido", "UNMATCHED": "Sem correspondência",
         "EDIT": "Alteração simultânea", "FORK": "Históricos divergentes",
+        // Lost sales
+        "OUTAGE": "Loja sem conexão", "MISSING_UNIT": "Unidade em falta",
+        "BEYOND_ALLOTMENT": "Venda de unidade reservada", "ANOTHER_CHANNEL": "Outro canal",
+        "SOLD_OUT": "Esgotado", "OTHER": "Outra", "REFUSED": "Recusado", "DECLINED": "Não atendido",
+        "MOVED": "Mudou de local",
         // Journal entries
         "UPSERT_ITEM": "Produto alterado", "UPSERT_LOCATION": "Local alterado",
         "RECEIVE": "Recebimento", "ADJUST": "Ajuste", "SELL": "Venda", "RESERVE": "Reserva",

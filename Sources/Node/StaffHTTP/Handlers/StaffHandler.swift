@@ -14,7 +14,7 @@ package struct StaffHandler: Sendable {
 
     package static let all: [StaffHandler] =
         commands + orders + caller + access + imports + lists + purchasing + reports + costs
-        + reordering + invoiceFiles + [settings]
+        + reordering + countLists + countReports + invoiceFiles + [lostSales, settings]
 }
 
 extension Route {
@@ -45,5 +45,5 @@ extension OpenAPI {
     /// The schemas of the back office's own routes.
     static let office =
         caller + access + tillCodes + imports + lists + purchasing + reports + costs + reordering
-        + invoiceFiles
+        + countLists + countReports + lostSales + invoiceFiles
 }

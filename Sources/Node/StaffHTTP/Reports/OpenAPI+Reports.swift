@@ -68,10 +68,10 @@ extension OpenAPI {
     ]
 
     private static let number: JSONValue = ["type": "integer", "format": "int64"]
-    private static let optionalTime: JSONValue = [
+    static let optionalTime: JSONValue = [
         "type": ["string", "null"], "format": "date-time",
     ]
-    private static let units = typed("integer", "Each line of a measured item counts as one unit.")
+    static let units = typed("integer", "Each line of a measured item counts as one unit.")
     private static let quantity = typed(
         "integer",
         "For one measured item, the quantity in its smallest steps."
@@ -96,7 +96,7 @@ extension OpenAPI {
         "money": list(of: "Takings"),
     ]
 
-    private static func levelRow(_ members: JSONValue) -> JSONValue { closed(levelNames + members) }
+    static func levelRow(_ members: JSONValue) -> JSONValue { closed(levelNames + members) }
 
     private static func sales(_ members: JSONValue, optional: [String] = []) -> JSONValue {
         measured(closed(members + figures, optional: optional + ["quantity", "returnedQuantity"]))

@@ -27,7 +27,7 @@ extension ReportRow {
     static let refusedColumns =
         levelColumns + ["requests", "missing_units", "missing_quantity", "unit"]
 
-    private init(_ names: Names, _ values: JSONValue, _ records: [[String]]) {
+    init(_ names: Names, _ values: JSONValue, _ records: [[String]]) {
         json = .object(names.map { .init(name: $0.key, value: .text($0.text)) }) + values
         let cells = names.map { FormulaGuard.cell($0.text ?? "") }
         self.records = records.map { cells + $0 }
@@ -119,7 +119,7 @@ extension ReportRow {
 extension RowLabel {
     var itemNames: ReportRow.Names { [("sku", item.sku?.text ?? ""), ("title", item.title)] }
 
-    fileprivate var names: ReportRow.Names {
+    var names: ReportRow.Names {
         itemNames + [("location", location?.id.text), ("name", location?.name)]
     }
 }

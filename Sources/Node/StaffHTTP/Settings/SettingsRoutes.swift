@@ -23,6 +23,7 @@ extension StaffHandler {
             "timeZone": .string(settings.timeZone), "currency": .string(settings.currency),
             "requestMinutes": .integer(Int64(settings.requestMinutes)),
             "backingDays": .integer(Int64(settings.backingDays)),
+            "dailyCounts": .integer(Int64(settings.dailyCounts)),
             "shopName": .string(settings.shopName), "imageHosts": .string(settings.imageHosts),
         ]
         return .json(ByteBuffer(string: body.rendered))
@@ -46,7 +47,7 @@ extension RequestBody<Command> {
         let logo = "A PNG, JPEG or WebP file of at most 64 KiB, in base64. Reads leave it out."
         let hosts =
             "The origins from which the pages may load items' pictures, separated by spaces."
-        func period(_ name: String, _ about: String, default usual: Int32) -> Int32? {
+        func number(_ name: String, _ about: String, default usual: Int32) -> Int32? {
             let schema = OpenAPI.count("\(about) 0 means \(usual).")
             // The command's own validation states the range.
             return body.integer(ifAny: name, schema).map { Int32(clamping: $0) }
@@ -54,12 +55,12 @@ extension RequestBody<Command> {
         return SetSettings(
             timeZone: body.text(ifAny: "timeZone", OpenAPI.typed("string", zone)),
             currency: body.text(ifAny: "currency", OpenAPI.typed("string", currency)),
-            requestMinutes: period(
+            requestMinutes: number(
                 "requestMinutes",
                 "The minutes after which a request is decided without its store.",
                 default: LedgerSettings.defaultRequestMinutes
             ),
-            backingDays: period(
+            backingDays: number(
                 "backingDays",
                 "The days that goods from a request's backing take to reach the customer.",
                 default: LedgerSettings.defaultBackingDays
@@ -68,7 +69,12 @@ extension RequestBody<Command> {
             logo: body.parsed(ifAny: "logo", OpenAPI.typed("string", logo), "must be base64") {
                 Base64.decode($0).map(Logo.init(bytes:))
             },
-            imageHosts: body.text(ifAny: "imageHosts", OpenAPI.typed("string", hosts))
+            imageHosts: body.text(ifAny: "imageHosts", OpenAPI.typed("string", hosts)),
+            dailyCounts: number(
+                "dailyCounts",
+                "The number of items that each location is asked to count a day.",
+                default: LedgerSettings.defaultDailyCounts
+            )
         ).command
     }
 }

@@ -9,22 +9,14 @@ import NodeInterface
 import NodeRoutes
 
 extension StaffCall {
-    /// Parses the body into a command, authorizes it by the same rules as gRPC, submits it and returns its answer.
+    /// Parses the body into a command, submits it and returns its answer.
     func submit(_ form: RequestBody<Command>) async throws(HTTPProblem) -> HTTPResponse {
         try request.checkSendsJSON()
         let id = try request.idempotencyKey()
         let json = try BodyValue.read(try await request.body(upTo: limits.bodyBytesMax))
         let command = try form.parse(json, about: target.subject)
-        let ledgerRequest = Ledger.Request(id: id, actor: actor, command: command)
-        try ledgerRequest.check()
-        let deadline = NIODeadline.now() + limits.writeTimeout
-        if let grant, let authorizer {
-            try await authorizer.check(command, of: grant, from: origin, on: node, deadline)
-        } else {
-            try checkIsStillOpen(to: command)
-        }
         let note = note(about: command)
-        let result = await node.submit(ledgerRequest, deadline)
+        let result = try await submit(command, id: id)
         if case .setAccess(let change) = command { audit(change, result) }
         if case .answered(let answer) = result,
             case .refused(.batchRefused(let index, let refusal)) = answer.outcome
@@ -37,6 +29,19 @@ extension StaffCall {
         var reply = Reply(status: 200, contentType: "application/json", body: body)
         reply.fields.append(("estoque-position", "\(answer.position.rawValue)"))
         return reply.response(isShared: false)
+    }
+
+    /// Validates a command, authorizes it by the same rules as gRPC, and submits it.
+    func submit(_ command: Command, id: RequestID) async throws(HTTPProblem) -> SubmitResult {
+        let request = Ledger.Request(id: id, actor: actor, command: command)
+        try request.check()
+        let deadline = NIODeadline.now() + limits.writeTimeout
+        if let grant, let authorizer {
+            try await authorizer.check(command, of: grant, from: origin, on: node, deadline)
+        } else {
+            try checkIsStillOpen(to: command)
+        }
+        return await node.submit(request, deadline)
     }
 
     /// Returns the advice that comes with the ledger's first grant.

@@ -38,6 +38,7 @@ struct SettingsGet: AsyncParsableCommand {
                 .left("CURRENCY") { Table.Cell($0.currency.isEmpty ? "-" : $0.currency) },
                 .right("REQUEST MINUTES") { _ in "\(minutes)" },
                 .right("BACKING DAYS") { _ in "\(days)" },
+                .right("DAILY COUNTS") { "\($0.countListSize)" },
                 .left("NAME") { Table.Cell($0.shopName.isEmpty ? "-" : $0.shopName) },
                 .left("LOGO") { Table.Cell($0.logo.fileEnding ?? "-") },
                 .left("IMAGE HOSTS") { Table.Cell($0.imageHosts.isEmpty ? "-" : $0.imageHosts) }
@@ -46,6 +47,7 @@ struct SettingsGet: AsyncParsableCommand {
                 "timeZone": .string(settings.timeZone), "currency": .string(settings.currency),
                 "requestMinutes": .integer(Int64(settings.requestMinutes)),
                 "backingDays": .integer(Int64(settings.backingDays)),
+                "dailyCounts": .integer(Int64(settings.dailyCounts)),
                 "shopName": .string(settings.shopName), "imageHosts": .string(settings.imageHosts),
                 "hasLogo": .bool(!settings.logo.bytes.isEmpty),
             ]
@@ -99,6 +101,14 @@ struct SettingsSet: AsyncParsableCommand {
 
     @Option(
         help: ArgumentHelp(
+            "How many items each location is asked to count a day; at first \(LedgerSettings.defaultDailyCounts).",
+            valueName: "items"
+        )
+    )
+    var dailyCounts: Int32?
+
+    @Option(
+        help: ArgumentHelp(
             "The name that the storefront and the back office show.",
             valueName: "name"
         )
@@ -132,7 +142,8 @@ struct SettingsSet: AsyncParsableCommand {
             backingDays: backingDays,
             shopName: shopName,
             logo: logo,
-            imageHosts: imageHosts
+            imageHosts: imageHosts,
+            dailyCounts: dailyCounts
         )
     }
 

@@ -169,7 +169,7 @@ package struct NodeProcess {
             samples: { [wire = configuration.wire] in
                 let optional = [
                     authorizer?.samples, archive?.samples, wire?.samples,
-                    MachineSamples.read(disk: data.path),
+                    MachineSamples.read(disk: data.path), reports.samples,
                 ]
                 let connections = NodeMetrics.Sample(
                     "estoque_rpc_connections",

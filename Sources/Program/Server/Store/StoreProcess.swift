@@ -82,8 +82,10 @@ package struct StoreProcess {
         let rpc = try await startRPC(till, health, authorizer, budget.rpc, on: loops)
         let rpcAddress =
             "\(configuration.rpc.host):\(rpc.localAddress.port ?? configuration.rpc.port)"
+        let countLists = CountListPoller(in: configuration.data, cluster, agent, logger)
         let http = TillServer(
             agent: agent,
+            countLists: countLists.cache,
             host: configuration.http.host,
             port: configuration.http.port,
             limits: TillLimits(listener: budget.staffOrTills),
@@ -109,7 +111,7 @@ package struct StoreProcess {
         // Services stop in reverse order: first no new work is accepted, then calls in flight end, then the agent
         // stops.
         var running: [any Service] = [
-            agent, till, stopRPC, http,
+            agent, till, stopRPC, http, countLists,
             StoreProfilePoller(cluster: cluster, agent: agent),
             AgentStateLogger(agent: agent, logger: logger),
         ]

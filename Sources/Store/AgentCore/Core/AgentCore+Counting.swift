@@ -1,6 +1,6 @@
 import Ledger
 
-/// A till's action on the store's open stock count.
+/// A till's action in a stock count.
 package enum CountStep: UInt8, Sendable {
     /// Adds the lines to the open count, without changing any stock.
     case part = 1
@@ -8,6 +8,8 @@ package enum CountStep: UInt8, Sendable {
     case book = 2
     /// Removes the lines from the open count without booking them.
     case discard = 3
+    /// Books the lines at once, apart from the open count, but only if their stock still equals their book quantity.
+    case unmoved = 4
 }
 
 /// The open count: a stock count to which several people contribute, each for a part of the store.
@@ -39,6 +41,36 @@ extension AgentCore {
             )
         }
         return moved.isEmpty ? nil : .countOutdated(moved)
+    }
+
+    /// Refuses lines whose stock has moved since counting began, because nobody knows whether the count saw that.
+    mutating func movedSinceCounted(_ request: TillRequest) throws(Rows.Failure) -> Refusal? {
+        let moved = try ownLevels(countedBy: request).filter { view in
+            request.countLines.contains { $0.sku == view.sku && $0.book != view.level.onHand }
+        }
+        return moved.isEmpty ? nil : .countOutdated(moved)
+    }
+
+    /// Returns the stock of a count's items with all of the store's facts, or nothing for any other request.
+    mutating func ownLevels(countedBy request: TillRequest?) throws(Rows.Failure) -> [LevelView] {
+        try (request?.countLines ?? []).map { line throws(Rows.Failure) in
+            var level = StockLevel()
+            (level.onHand, level.unavailable) = (
+                try ownOnHand(line.sku), try ownUnavailable(line.sku)
+            )
+            return LevelView(sku: line.sku, location: head.location, level: level)
+        }
+    }
+
+    /// Adjusts the open count by what another of the store's counts has just booked, so that nothing is booked twice.
+    mutating func followInOpenCount(ownCountOf before: [LevelView]) throws(Rows.Failure) {
+        for view in before {
+            try adjustOpenCount(
+                view.sku,
+                onHand: try ownOnHand(view.sku) - view.level.onHand,
+                unavailable: try ownUnavailable(view.sku) - view.level.unavailable
+            )
+        }
     }
 
     mutating func dropCounted(_ request: TillRequest) {

@@ -12,6 +12,7 @@ extension AgentCore {
             return
         }
         if let sale, !isAvailable(for: sale) { return }
+        let counted = try ownLevels(countedBy: sale?.request)
         try apply(plan, fact)
         if let day = sale?.request.payment?.receipt { try takeReceiptNumber(of: day.text) }
         let damage =
@@ -27,6 +28,7 @@ extension AgentCore {
             at: plan.time
         )
         try correctUnavailable(by: damage)
+        try followInOpenCount(ownCountOf: counted)
         answer(sale?.tickets ?? [], .done(receipt))
     }
 

@@ -97,6 +97,7 @@ extension AgentCore {
         case .part: return nil
         case .discard: return try outdatedCount(request)
         case .book: if let refusal = try outdatedCount(request) { return refusal }
+        case .unmoved: if let refusal = try movedSinceCounted(request) { return refusal }
         case nil: break
         }
         let measure = { [measures] (sku: SKU) in measures[sku] }

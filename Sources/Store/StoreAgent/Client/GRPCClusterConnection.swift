@@ -1,6 +1,6 @@
 package import AgentCore
 package import Ledger
-import LedgerAPI
+package import LedgerAPI
 package import LedgerClient
 import Synchronization
 
@@ -66,6 +66,11 @@ package final class GRPCClusterConnection: ClusterConnection {
             shop.timeZone = try await client.settingsIfServed(.stale, timeout: timeout).timeZone
         }
         return shop
+    }
+
+    /// Returns the store's count lists as of a position, or nil if the cluster doesn't give them in time.
+    package func countLists(including position: Position) async -> [CountList]? {
+        try? await client.countLists(at: location, minPosition: position, timeout: timeout).value
     }
 
     package func locations() async -> [Location]? {

@@ -19,7 +19,7 @@ struct DatabaseSwap {
     /// The admin token and the cached grants are replaced too, because a clone of the database shares them.
     private static let fileNames =
         ["", "-wal", "-shm", "-journal", "-facts"].map { "agent.sqlite" + $0 } + [
-            "ledger-id", "admin.token", "access.json",
+            "ledger-id", "admin.token", "access.json", "count-lists",
         ]
 
     private let path: String

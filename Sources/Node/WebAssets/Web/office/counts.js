@@ -1,5 +1,6 @@
-// The back office's screen "Counts": the booked counts, the sheet on which a count is entered, and its review.
+// The back office's screen "Counts": the booked counts, today's list, the sheet on which a count is entered, and its review.
 import { segment } from "../shared/api.js";
+import { countList } from "../shared/count-list.js";
 import { h, say } from "../shared/dom.js";
 import { isMeasured } from "../shared/measure.js";
 import { book, canRetry, discard, draftAt, isUnsaved, record, recorded } from "./counts-draft.js";
@@ -34,13 +35,18 @@ function startTyping(control) {
   control.select();
 }
 
-/** @param {string} [location] */
-function start(location) {
+/**
+ * Opens a location's sheet, or its list for today.
+ * @param {string | undefined} location
+ * @param {"countStart" | "countToday"} task
+ */
+function start(location, task) {
+  const pathOf = (/** @type {string} */ id) => `${sheetPath(id)}${task === "countToday" ? "/list" : ""}`;
   const options = locationOptions(myLocations().filter(({ state }) => state !== "CLOSED"));
-  if (options.length === 1) return go(sheetPath(options[0][0]));
+  if (options.length === 1) return go(pathOf(options[0][0]));
   dialog({
-    title: t("countStart"), submit: t("countStart"), body: field(t("countStore"), select("location", options, { value: location, required: true })),
-    action: async (values) => go(sheetPath(values.location)),
+    title: t(task), submit: t(task), body: field(t("countStore"), select("location", options, { value: location, required: true })),
+    action: async (values) => go(pathOf(values.location)),
   });
 }
 
@@ -57,9 +63,11 @@ const discardButton = (location) => button(t("countDiscard"), () => dialog({
 /** @param {View} view */
 function showOverview(view) {
   /** @param {string} kind */
-  const startButton = (kind) => may("stock") && button(t("countStart"), () => start(view.query.location), { kind });
+  const startButton = (kind) => may("stock") && button(t("countStart"), () => start(view.query.location, "countStart"), { kind });
   const drafts = myLocations().map(({ id, name }) => ({ id, name, count: draftAt(id).lines.length })).filter(({ count }) => count > 0);
-  view.title(t("officeScreen_counts"), { lead: t("countsIntro"), actions: startButton("primary") });
+  view.title(t("officeScreen_counts"), { lead: t("countsIntro"), actions: [
+    link("/office/reports/accuracy", t("reportsName_accuracy"), "button"),
+    may("stock") && button(t("countToday"), () => start(view.query.location, "countToday")), startButton("primary")] });
   view.add(
     may("stock") && drafts.map(({ id, name, count }) => notice("info", t("countInProgress", { store: name, count }), link(sheetPath(id), t("countContinue"), "button"))),
     card(t("countsPast"), toolbar(locationFilter(view)), view.list({
@@ -75,6 +83,23 @@ function showOverview(view) {
       ],
       empty: () => emptyState(t("countsNone"), t("countsNoneHint"), startButton("")),
     })));
+}
+
+/**
+ * Returns the advice to count at the till, if the location has one.
+ * @param {View} view
+ * @param {string} location
+ */
+const tillHint = (view, location) => view.live(async () => (await read("/v1/location-status", { location })).locations[0]?.connected ?? null,
+  (connected) => connected !== null && (connected ? notice("info", t("countTillHint")) : notice("warn", t("countOfflineHint"))));
+
+/**
+ * @param {View} view
+ * @param {string} location
+ */
+function showList(view, location) {
+  view.title(t("countTodayAt", { store: locationName(location) }), { lead: t("countTodayHint"), back: ["/office/counts", t("officeScreen_counts")] });
+  view.add(tillHint(view, location), card(null, countList(failureText, location).node));
 }
 
 /**
@@ -137,10 +162,7 @@ function showSheet(view, location) {
   view.title(t("countTitle", { store: locationName(location) }), {
     lead: t("countHint"), back: ["/office/counts", t("officeScreen_counts")], actions: [button(t("countReview"), review, { kind: "primary" }), discardButton(location)],
   });
-  view.add(
-    view.live(async () => (await read("/v1/location-status", { location })).locations[0]?.connected ?? null,
-      (connected) => connected !== null && (connected ? notice("info", t("countTillHint")) : notice("warn", t("countOfflineHint")))),
-    card(null, toolbar(search), progress, complaint, sheet));
+  view.add(tillHint(view, location), card(null, toolbar(search), progress, complaint, sheet));
 }
 
 /**
@@ -195,6 +217,7 @@ export async function show(view) {
   if (!may("stock") || !myLocations().some(({ id }) => id === location)) {
     return view.add(card(null, emptyState(t("officeNoScreen"), t("officeNoScreenHint"), link("/office/counts", t("officeScreen_counts"), "button"))));
   }
-  if (step === "review" || draftAt(location).attempt) showReview(view, location);
+  if (step === "list") showList(view, location);
+  else if (step === "review" || draftAt(location).attempt) showReview(view, location);
   else showSheet(view, location);
 }

@@ -1,4 +1,4 @@
-// The five reports: for each, its route, its chart and its table.
+// The reports: for each, its route, its chart and its table.
 import { formatQuantity, isMeasured } from "../shared/measure.js";
 import { chart } from "./chart.js";
 import { isMine, may, url } from "./data.js";
@@ -9,6 +9,7 @@ import { periodLabel } from "./reports-compare.js";
 import { groupParameters, itemGroupings } from "./reports-groups.js";
 import { counted, dayLabel, ranking, unitsRule } from "./reports-parts.js";
 import { sales } from "./reports-sales.js";
+import { SHELF_REPORTS } from "./reports-shelves.js";
 import { money, number, t } from "../shared/text.js";
 
 /**
@@ -18,7 +19,7 @@ import { money, number, t } from "../shared/text.js";
  * @typedef {object} Report
  * @property {string} name
  * @property {string} path
- * @property {boolean} hasPeriod
+ * @property {"period" | "idle"} [days] What its filter of days chooses, if it has one.
  * @property {(query: Record<string, string>) => Record<string, string | undefined>} [parameters]
  * @property {(view: View) => Promise<unknown>} [filter]
  * @property {(answer: any, view: View) => Content | null} draw Returns null if there is nothing to report.
@@ -139,16 +140,17 @@ function salesParameters(by, measure) {
 /** @type {Report[]} */
 export const REPORTS = [
   {
-    name: "sales", path: "/v1/reports/sales", hasPeriod: true, parameters: ({ by, measure }) => salesParameters(by, measure),
+    name: "sales", path: "/v1/reports/sales", days: "period", parameters: ({ by, measure }) => salesParameters(by, measure),
     filter: async (view) => filter(view, "by", t("reportsBy"), [...["", "month", "store"].map((by) => [by, t(`reportsBy_${by || "day"}`)]), ...await itemGroupings()]),
     draw: (answer, view) => sales(answer, view, view.query.measure ?? (answer.by === "product" ? "units" : "")),
   },
   {
-    name: "best-sellers", path: "/v1/reports/sales", hasPeriod: true, parameters: ({ by = "products", measure }) => salesParameters(by, measure),
+    name: "best-sellers", path: "/v1/reports/sales", days: "period", parameters: ({ by = "products", measure }) => salesParameters(by, measure),
     filter: async (view) => filter(view, "by", t("reportsBy"), (await itemGroupings()).map(([by, label]) => [by === "products" ? "" : by, label])),
     draw: (answer, view) => sales(answer, view, view.query.measure ?? "units"),
   },
-  { name: "idle-stock", path: "/v1/reports/idle-stock", hasPeriod: false, draw: idleStock },
-  { name: "stockouts", path: "/v1/reports/stockouts", hasPeriod: true, draw: stockouts },
-  { name: "refused-demand", path: "/v1/reports/refused-demand", hasPeriod: true, draw: refusedDemand },
+  { name: "idle-stock", path: "/v1/reports/idle-stock", days: "idle", draw: idleStock },
+  { name: "stockouts", path: "/v1/reports/stockouts", days: "period", draw: stockouts },
+  { name: "refused-demand", path: "/v1/reports/refused-demand", days: "period", draw: refusedDemand },
+  ...SHELF_REPORTS,
 ];

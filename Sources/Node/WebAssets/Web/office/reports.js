@@ -150,10 +150,10 @@ export async function show(view) {
   const report = REPORTS.find((one) => one.name === name);
   const addressOf = () => {
     const { location, sku, idle = DEFAULT_DAYS } = view.query;
-    const days = report.hasPeriod ? period(view.query) : { days: idle };
+    const days = report.days === "period" ? period(view.query) : { days: report.days && idle };
     return "from" in days && days.from > days.to ? null : url(report.path, { ...days, location, sku, ...report.parameters?.(view.query) });
   };
-  const filters = [report.hasPeriod ? periodFilter(view) : idleFilter(view), locationFilter(view), await report.filter?.(view)];
+  const filters = [report.days && { period: periodFilter, idle: idleFilter }[report.days](view), locationFilter(view), await report.filter?.(view)].filter(Boolean);
   showReport(view, filters, addressOf, (answer, address) => {
     const content = report.draw(answer, view);
     return content

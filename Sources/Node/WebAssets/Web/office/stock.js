@@ -4,10 +4,11 @@ import { h } from "../shared/dom.js";
 import { formatQuantity } from "../shared/measure.js";
 import { itemName, productTitleOf } from "../shared/names.js";
 import { chart } from "./chart.js";
-import { locationName, may, myLocations, read, readRows, url } from "./data.js";
+import { locationName, may, myLocations, read, readReport, readRows, url } from "./data.js";
 import { field, filter, input, locationFilter, searchFilter, toolbar } from "./forms.js";
 import { sum } from "./lines.js";
 import { button, card, emptyState, exportLink, figures, freshness, link, notice, table, tabs, when } from "./parts.js";
+import { lastCountedTable } from "./reports-shelves.js";
 import { legend, levelColumns, movementList } from "./stock-tables.js";
 import { columnsFilter, stockGrid } from "./stock-grid.js";
 import { foldedToolbar } from "./toolbar-folded.js";
@@ -158,6 +159,9 @@ async function showProduct(view, sku) {
     Boolean(item.product) && variantsGrid(view, item),
     toolbar(locationFilter(view), momentFilter(view)),
     card(item.product ? `${t("stockByLocation")}: ${choicesOf(item)}` : t("stockByLocation"), levels, legend()),
+    card(t("reportsName_last-counted"), view.live(() => readReport("/v1/reports/last-counted", { sku, location: view.query.location, page_size: 500 }),
+      ({ rows = [], progress }) => (rows.length > 0 ? lastCountedTable(rows.sort(byLocationName), false)
+        : h("p", { class: "muted" }, progress < 100 ? t("reportsPreparing", { progress }) : t("stockNoneOfProduct"))), { isLive: false })),
     card({ title: t("stockHistory"), actions: filter(view, "days", t("stockPeriod"), ["1", "7", "", "90", "365"].map((days) => [days, t("stockDays", { count: Number(days || 30) })])) },
       history(view, item)),
     card({ title: t("stockMovements"), actions: movementFilter(view) }, movementList(view, sku)));

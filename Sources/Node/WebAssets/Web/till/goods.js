@@ -6,6 +6,7 @@ import { calendarDay, t } from "../shared/text.js";
 import { refuse } from "./answer.js";
 import { quantityMax, question } from "./ask.js";
 import { known, titleOf } from "./items.js";
+import { countListed } from "./list.js";
 import { today } from "./money.js";
 import { boundedQuantityInput } from "./quantity.js";
 import { beep } from "./scanner.js";
@@ -111,6 +112,7 @@ async function choose(item, units, total) {
  */
 export async function addScan({ item, quantity, total, expiry }) {
   if (isLocked()) return;
+  if (slip.mode === "list") return countListed(item.sku);
   const isWanted = !expiry || expiry >= today() || TAKES_EXPIRED.includes(slip.mode) || await acceptsExpired(item, expiry);
   const units = isWanted ? quantity ?? await askQuantity(item) : null;
   // The next scan cancels a question too, so staff must hear that these goods are not on the slip.

@@ -6,6 +6,7 @@ export const MODES = {
   sell: { path: "/v1/sales", name: "tillSell", hint: "tillSellHint", go: "tillDoSell", said: "tillSold" },
   return: { path: "/v1/returns", name: "tillReturn", hint: "tillReturnHint", go: "tillDoReturn", said: "tillReturned" },
   count: { path: "/v1/counts", name: "tillCount", hint: "tillCountHint", go: "tillDoHandIn" },
+  list: { name: "tillCountList" },
   receive: { path: "/v1/receipts", name: "tillReceive", hint: "tillReceiveHint", go: "tillDoReceive", said: "tillReceived" },
   damage: { path: "/v1/damage", name: "tillDamage", hint: "tillDamageHint", go: "tillDoDamage", said: "tillDamaged" },
   pickups: { name: "tillPickups", waiting: true, go: "tillDoHandOver", said: "tillHandedOver" },

@@ -6,6 +6,7 @@ import { home } from "./ask.js";
 import { counted, countView } from "./count.js";
 import { dayView } from "./day.js";
 import { drawLines } from "./lines.js";
+import { listView } from "./list.js";
 import { totalText } from "./measure.js";
 import { bill, labelled } from "./money.js";
 import { orderGuide, paymentText } from "./order.js";
@@ -60,6 +61,7 @@ function drawBody() {
   else if (waiting) fill("view", {}, () => drawWaiting(mode));
   else if (listsPurchases()) fill("view", {}, () => h("div", {}, h("p", { class: "slip-hint" }, t("tillPurchaseHint")), drawWaiting(mode)));
   else if (mode === "day") fill("view", mode, dayView);
+  else if (mode === "list") fill("view", mode, listView);
   else if (mode === "receipts") fill("view", mode, receiptsView);
   else if (isReviewing()) fill("view", counted, countView);
   else if (sale) fill("view", sale, () => purchaseView(sale));
