@@ -110,6 +110,38 @@ import Testing
         #expect(shop.level().onHand == 98)
     }
 
+    @Test(arguments: [true, false])
+    func `a count from the list notices movements that cancel out`(isAtTill: Bool) {
+        var shop = Shop()
+        let line = CountLine(
+            sku: Shop.tea,
+            location: Shop.location,
+            counted: 99,
+            book: 100,
+            bookVersion: shop.stock().version
+        )
+        for change in [-1, 1] as [Quantity] {
+            let adjust = Adjust(lines: [Shop.line(change)], reason: Reference(unchecked: "X"))
+                .command
+            if isAtTill { shop.submit(adjust) } else { shop.cluster.apply(adjust) }
+            shop.reconnect()
+        }
+        let answer = shop.submit(Count(lines: [line]).command) { $0.countStep = .unmoved }
+        #expect(answer.refusal?.reason == .countOutdated && shop.stock().onHand == 100)
+    }
+
+    @Test
+    func `a section that was scanned before another count doesn't book that count's loss again`() {
+        var shop = Shop()
+        let seen = shop.stock().corrections
+        shop.submit(count(97, book: 100)) { $0.countStep = .unmoved }
+        shop.sell(1)
+        shop.restart()
+        shop.submit(count(97, book: 100)) { ($0.countStep, $0.corrections) = (.part, [0: seen]) }
+        #expect(shop.submit(count(97, book: 97)) { $0.countStep = .book }.refusal == nil)
+        #expect(shop.stock().onHand == 96)
+    }
+
     @Test(arguments: [nil, CountStep.unmoved])
     func `a loss that the open count and another count both find is booked once`(step: CountStep?) {
         var shop = Shop()

@@ -186,6 +186,22 @@ import Testing
         #expect(try await rows() == ["lisbon \(cause) cancelled 1 4 2600"])
     }
 
+    @Test func `a request that no single location can serve is sold out`() async throws {
+        let owner = Owner(kind: .customer, reference: Reference(unchecked: "cart"))
+        let pots = [ItemLine(sku: .pot, quantity: 6)]
+        try chain.send(
+            Reserve(
+                reservation: id,
+                owner: owner,
+                lines: [],
+                ttl: Milliseconds(60_000),
+                unplaced: pots
+            ).command,
+            isRefused: true
+        )
+        #expect(try await rows() == ["any soldOut refused 1 6 12000"])
+    }
+
     @Test func `a cart whose units a till has sold loses its hold`() async throws {
         try hold([line(.tea, 4)])
         try chain.sell([(.tea, 3, 650)])

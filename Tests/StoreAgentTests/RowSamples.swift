@@ -42,7 +42,7 @@ struct RowSamples {
     mutating func record(_ kind: AgentKey.Kind, _ name: String) -> AgentRecord {
         switch kind {
         case .head: .head(head())
-        case .renamed: .number(1)
+        case .renamed, .corrections: .number(1)
         case .item, .nextItem: .item(item(name))
         case .offer, .nextOffer:
             .offer(

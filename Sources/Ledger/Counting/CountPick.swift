@@ -9,8 +9,17 @@ package struct CountPick: Equatable, Sendable {
 }
 
 extension CountReason {
-    /// Whether the reason is a sign that the ledger is wrong, and not just a chance.
-    var isDoubt: Bool { self == .notFound || self == .negative || self == .soldAfterCount }
+    /// The rank of a sign that the ledger is wrong, or 0 for a reason that is just a chance.
+    var urgency: Int {
+        switch self {
+        case .notFound: 3
+        case .negative: 2
+        case .soldAfterCount: 1
+        case .random, .stoppedSelling, .lastUnits, .value: 0
+        }
+    }
+
+    var isDoubt: Bool { urgency > 0 }
 }
 
 extension [CountCandidate] {
@@ -29,12 +38,12 @@ extension [CountCandidate] {
         }
         let taken = counted.union(drawn.map(\.item))
         let chosen = best(size - done.count - drawn.count, except: taken) {
-            ($0.reason.isDoubt ? 1 : 0, $0.score)
+            ($0.reason.urgency, $0.score)
         }
         // A doubt that arose after today's count asks for another one, in the place that the item has already.
         let again = counted.isEmpty ? [] : filter { $0.reason.isDoubt && counted.contains($0.item) }
         let picks = (again + chosen).map { CountPick(item: $0.item, reason: $0.reason) }
-        return picks.filter(\.reason.isDoubt)
+        return picks.filter(\.reason.isDoubt).sorted { $0.reason.urgency > $1.reason.urgency }
             + drawn.map { CountPick(item: $0.item, reason: .random) }
             + picks.filter { !$0.reason.isDoubt }
     }

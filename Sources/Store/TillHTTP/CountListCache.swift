@@ -52,8 +52,11 @@ package actor CountListCache {
     /// Notes that the fact with this sequence has counted an item for a day's list.
     func noteCount(of sku: SKU, for day: CalendarDate, in receipt: TillReceipt) {
         lastCount = max(lastCount ?? 0, receipt.sequence)
+        let renames = agent.renames
         guard let list = lists.firstIndex(where: { $0.day == day }),
-            let index = lists[list].entries.firstIndex(where: { $0.sku == sku })
+            let index = lists[list].entries.firstIndex(where: {
+                renames.first($0.sku) == renames.first(sku)
+            })
         else { return }
         var entry = lists[list].entries.remove(at: index)
         (entry.isCounted, entry.lastCounted) = (true, receipt.time)

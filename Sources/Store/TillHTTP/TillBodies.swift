@@ -64,6 +64,7 @@ extension ByteBuffer {
         writeNumber("reserved", stock.reserved)
         writeNumber("incoming", stock.incoming)
         writeNumber("allotted", stock.usableAllotment)
+        if stock.corrections != 0 { writeNumber("corrections", stock.corrections) }
         // `units` is above 1 if the item was looked up by the barcode of a case.
         if units > 1 { writeNumber("units", units) }
         if !stock.variants.isEmpty {

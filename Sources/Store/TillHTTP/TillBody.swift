@@ -107,7 +107,8 @@ extension TillRequest {
             "lines",
             "must either all have a book value or all omit it"
         )
-        for line in lines {
+        for (index, line) in lines.enumerated() {
+            corrections[index] = line.integer(ifAny: "corrections")
             guard let units = line.integer(ifAny: "damaged") else { continue }
             let isInRange =
                 units >= 0 && units <= min(line.integer("counted"), LedgerLimits.quantityMax)

@@ -26,7 +26,7 @@ struct TillListCounter: ListCounter {
         do { stock = try await agent.stock(sku) } catch { throw .agentStopping }
         guard let stock else { throw HTTPProblem(Refusal.itemNotFound(sku)) }
         var level = StockLevel()
-        level.onHand = stock.onHand
+        (level.onHand, level.version) = (stock.onHand, stock.version)
         return level
     }
 

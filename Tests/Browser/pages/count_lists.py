@@ -58,7 +58,7 @@ def a_days_list_is_counted_blind_at_an_offline_till_while_another_till_sells(sho
             page.get_by_role("radio", name="Daily list").click()
             expect(page.locator(".count-progress")).to_have_text("0 of 20 counted today")
             Scanner(page).read(next(sku for sku in shelf if sku not in listed))
-            expect(page.locator('.told[data-kind="refused"]')).to_contain_text("isn’t waiting on today’s list")
+            expect(page.locator(".count-complaint")).to_contain_text("isn’t waiting on today’s list")
             Scanner(page).read(listed[0])
             results = {}
             for number, sku in enumerate(listed):
@@ -88,6 +88,40 @@ def a_days_list_is_counted_blind_at_an_offline_till_while_another_till_sells(sho
 
 
 @check
+def a_section_at_the_till_does_not_book_what_the_list_has_booked_since_its_first_scan(shop):
+    with till(shop, stock=12) as (page, tea, place):
+        page.get_by_role("radio", name="Count").click()
+        Scanner(page).read(*[tea] * 10)
+        expect(page.get_by_label("Good units of Green tea")).to_have_value("10")
+        page.get_by_role("radio", name="Daily list").click()
+        expect(page.locator(".item-stock")).to_be_hidden()
+        page.locator(".count-entries button").click()
+        assert enter(page, 10) == "BOOKED"
+        page.get_by_role("radio", name="Count").click()
+        page.locator(".do").click()
+        expect(page.locator(".differences")).to_contain_text("With a difference: 0.")
+        assert ledger_level(shop, page, tea, place)[0] == 10
+
+
+@check
+def a_count_in_the_office_leaves_out_what_somebody_has_counted_since(shop):
+    with office(shop) as chain, chain.visit("/counts/lisbon") as page:
+        book = {sku: chain.level("lisbon", sku)["onHand"] for sku in ("tea", "mug")}
+        for sku, units in book.items():
+            row(page, sku).locator("input").fill(str(units - 2))
+            page.keyboard.press("Tab")
+        page.get_by_role("button", name="Review").click()
+        expect(page.locator("tbody tr")).to_have_count(2)
+        chain.post("/v1/counts", {"location": "lisbon", "lines": [{"sku": "tea", "counted": book["tea"] - 2, "book": book["tea"]}]})
+        page.get_by_role("button", name="Book").click()
+        expect(page.get_by_text("Somebody has counted Green tea since you did")).to_be_visible()
+        expect(page.locator("tbody tr")).to_have_count(1)
+        page.get_by_role("button", name="Book").click()
+        expect(page).to_have_url(re.compile(r"/office/counts$"))
+        assert {sku: chain.level("lisbon", sku)["onHand"] + 2 for sku in book} == book
+
+
+@check
 def the_office_counts_a_list_and_shows_accuracy_last_counts_and_lost_sales(shop):
     with office(shop) as chain:
         entries = chain.get("/v1/count-list?location=lisbon&consistency=linearizable")["entries"]
@@ -98,13 +132,11 @@ def the_office_counts_a_list_and_shows_accuracy_last_counts_and_lost_sales(shop)
             page.locator(f'li[data-sku="{first}"] button').click()
             assert enter(page, book[first] + 30) == "LARGE_DIFFERENCE"
             chain.assert_readable(page, "count-list")
-            # This changes the level's version, and no unit on the shelf.
-            chain.post("/v1/stock-policies", {"location": "lisbon", "sku": first, "safetyStock": 1})
             assert enter(page, book[first] + 30) == "BOOKED"
             second = current(page)
             chain.sell("lisbon", second, 1)
-            assert enter(page, book[second]) == "STOCK_MOVED"
-            book[second] -= 1
+            chain.post("/v1/receipts", {"location": "lisbon", "lines": [{"sku": second, "quantity": 1}]})
+            assert enter(page, book[second] - 1) == "STOCK_MOVED"
             for entry in entries[1:]:
                 assert (current(page), enter(page, book[entry["sku"]])) == (entry["sku"], "BOOKED")
             expect(page.locator(".count-progress")).to_have_text("Today’s list is done. Thank you.")

@@ -92,6 +92,7 @@ extension Sample {
             (.answerOrder, "", .name("request-1")), (.handOvers, "", .name("338 339")),
             (.unresolvedReturn, "", .name("north-1")), (.source, "", .name("340")),
             (.returned, "", .number(341)), (.stale, "", .number(342)), (.renamed, "", .number(1)),
+            (.corrections, "", .number(-343)),
             (.receipt, "", .number(-343)), (.returnIndex, "", .number(344)),
             (.completeMirror, "", .number(1)),
         ]

@@ -29,6 +29,10 @@ struct CountAttempt {
 }
 
 extension CountAttempt {
+    init(_ document: CountListDocument, at level: StockLevel) {
+        self.init(document: document, book: level.onHand, version: level.version)
+    }
+
     init?(token: String, _ fingerprint: UInt64) {
         guard let cursor = try? PageToken(token, fingerprint: fingerprint).cursor else {
             return nil

@@ -17,7 +17,7 @@ package protocol ListCounter {
     func measure(of sku: SKU) -> Measure
     /// Returns the item's stock with all sales that are known here.
     func level(of sku: SKU) async throws(HTTPProblem) -> StockLevel
-    /// Books a count of one line, or returns false if the stock on hand no longer equals its book quantity.
+    /// Books a count of one line, or returns false if the level no longer has the line's version.
     func book(_ count: Count, id: RequestID) async throws(HTTPProblem) -> Bool
 }
 
@@ -65,7 +65,8 @@ extension ListCounter {
             throw HTTPProblem(.itemNotFound, detail: detail)
         }
         let document = CountListDocument(day: list.day, reason: entry.reason)
-        return ["attempt": .string(try await token(for: sku, document, previousDifference: nil))]
+        let attempt = CountAttempt(document, at: try await level(of: sku))
+        return ["attempt": .string(attempt.token(fingerprint(sku)))]
     }
 
     /// Books a count, or begins the next attempt.
@@ -95,26 +96,16 @@ extension ListCounter {
             let command = Count(lines: [line], document: attempt.document.reference, really: true)
             result = try await book(command, id: id) ? .booked : .stockMoved
         }
-        let difference = count.counted - attempt.book
-        let next =
-            result == .booked
-            ? nil
-            : try await token(for: count.sku, attempt.document, previousDifference: difference)
-        return ["result": .string(result.rawValue), "attempt": .text(next)]
-    }
-
-    private func token(
-        for sku: SKU,
-        _ document: CountListDocument,
-        previousDifference: Quantity?
-    ) async throws(HTTPProblem) -> String {
-        let level = try await level(of: sku)
-        return CountAttempt(
-            document: document,
-            book: level.onHand,
-            version: level.version,
-            previousDifference: previousDifference
-        ).token(fingerprint(sku))
+        guard result != .booked else {
+            return ["result": .string(result.rawValue), "attempt": .null]
+        }
+        var next = CountAttempt(attempt.document, at: try await level(of: count.sku))
+        next.previousDifference = count.counted - attempt.book
+        if next.version != attempt.version { result = .stockMoved }
+        return [
+            "result": .string(result.rawValue),
+            "attempt": .string(next.token(fingerprint(count.sku))),
+        ]
     }
 
     private func fingerprint(_ sku: SKU) -> UInt64 {

@@ -162,7 +162,7 @@ struct LostSalesWriter {
         let there = row.kind == .reserve ? shelves.unreserved : shelves.usable
         let parts: [(LostSales.Cause, Quantity)] =
             shortage.requested <= offered
-            ? [(.other, shortage.lacking)]
+            ? [(.soldOut, shortage.lacking)]
             : [
                 (.outage, shortage.unreachable),
                 (.anotherChannel, there - offered - shortage.unreachable),

@@ -68,9 +68,6 @@ extension StaffCall {
 }
 
 private struct NodeListCounter: ListCounter {
-    /// How often a count is sent, while only holds or allotments keep changing the level's version.
-    private static let submissionsMax = 3
-
     let location: LocationID
     let call: StaffCall
 
@@ -89,22 +86,13 @@ private struct NodeListCounter: ListCounter {
         }
     }
 
-    /// Each submission follows from the stored answer to the one before, so a retry of the call repeats them all.
     func book(_ count: Count, id: RequestID) async throws(HTTPProblem) -> Bool {
-        var count = count
-        for number in 1...Self.submissionsMax {
-            guard let id = number == 1 ? id : RequestID("\(id):\(number)") else { break }
-            let result = try await call.submit(.count(count), id: id)
-            guard case .answered(let answer) = result,
-                case .refused(.countOutdated(let levels)) = answer.outcome
-            else {
-                _ = try result.acceptedAnswer()
-                return true
-            }
-            guard let now = levels.first?.level, now.onHand == count.lines[0].book else { break }
-            count.lines[0].bookVersion = now.version
+        let result = try await call.submit(.count(count), id: id)
+        if case .answered(let answer) = result, case .refused(.countOutdated) = answer.outcome {
+            return false
         }
-        return false
+        _ = try result.acceptedAnswer()
+        return true
     }
 }
 

@@ -26,7 +26,8 @@ enum ExportWords {
         // Lost sales
         "OUTAGE": "Loja sem conexão", "MISSING_UNIT": "Unidade em falta",
         "BEYOND_ALLOTMENT": "Venda de unidade reservada", "ANOTHER_CHANNEL": "Outro canal",
-        "SOLD_OUT": "Esgotado", "OTHER": "Outra", "REFUSED": "Recusado", "DECLINED": "Não atendido",
+        "SOLD_OUT": "Esgotado", "OTHER": "Não foi o estoque", "REFUSED": "Recusado",
+        "DECLINED": "Não atendido",
         "MOVED": "Mudou de local",
         // Journal entries
         "UPSERT_ITEM": "Produto alterado", "UPSERT_LOCATION": "Local alterado",

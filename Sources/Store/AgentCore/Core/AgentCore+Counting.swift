@@ -8,7 +8,7 @@ package enum CountStep: UInt8, Sendable {
     case book = 2
     /// Removes the lines from the open count without booking them.
     case discard = 3
-    /// Books the lines at once, apart from the open count, but only if their stock still equals their book quantity.
+    /// Books the lines at once, apart from the open count, but only if their stock still has their book and version.
     case unmoved = 4
 }
 
@@ -46,7 +46,11 @@ extension AgentCore {
     /// Refuses lines whose stock has moved since counting began, because nobody knows whether the count saw that.
     mutating func movedSinceCounted(_ request: TillRequest) throws(Rows.Failure) -> Refusal? {
         let moved = try ownLevels(countedBy: request).filter { view in
-            request.countLines.contains { $0.sku == view.sku && $0.book != view.level.onHand }
+            let version = versions[view.sku]
+            return request.countLines.contains {
+                $0.sku == view.sku
+                    && ($0.book, $0.bookVersion ?? version) != (view.level.onHand, version)
+            }
         }
         return moved.isEmpty ? nil : .countOutdated(moved)
     }
@@ -89,12 +93,22 @@ extension AgentCore {
         )
     }
 
-    /// Changes the book quantities of an item's line in the open count, if it has one.
+    mutating func corrections(_ sku: SKU) throws(Rows.Failure) -> Quantity {
+        try number(AgentKey(.corrections, sku.text))
+    }
+
+    /// Changes the book quantities of an item's line in the open count, if it has one, and of parts that will join it.
     mutating func adjustOpenCount(
         _ sku: SKU,
         onHand: Quantity = 0,
         unavailable: Quantity
     ) throws(Rows.Failure) {
+        if onHand != 0 {
+            staged.set(
+                .number(try corrections(sku).clampedSum(onHand)),
+                AgentKey(.corrections, sku.text)
+            )
+        }
         guard var line = try counted(sku) else { return }
         let limit = LedgerLimits.bucketMax
         line.total.book = min(max(line.total.book + onHand, -limit), limit)
@@ -139,8 +153,16 @@ extension AgentCore {
     /// An item keeps the book quantity of its first part, so that later sales are not undone when the count is booked.
     private mutating func add(part: TillRequest) throws(Rows.Failure) -> Refusal? {
         var sums: [OpenCountLine] = []
-        for var line in part.countLines {
+        for case (let index, var line) in part.countLines.enumerated() {
             guard try item(line.sku) != nil else { return .itemNotFound(line.sku) }
+            if let seen = part.corrections[index] {
+                // Other counts have booked this much since the part's book quantity was read.
+                let book = Int128(line.book) + Int128(try corrections(line.sku)) - Int128(seen)
+                guard book.magnitude <= LedgerLimits.bucketMax else {
+                    return .quantityOverflow(line.sku, head.location)
+                }
+                line.book = Quantity(book)
+            }
             let before = try counted(line.sku)
             if let before {
                 line.counted += before.total.counted

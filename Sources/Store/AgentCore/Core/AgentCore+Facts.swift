@@ -52,6 +52,7 @@ extension AgentCore {
     mutating func apply(_ plan: FactPlan, _ fact: Fact) throws(Rows.Failure) {
         let effect = try effect(of: fact)
         pending.add(effect)
+        for line in effect.lines where line.onHand != 0 { versions.noteMove(of: line.sku) }
         if case .missing? = effect.document {
             for line in effect.lines { try adjustOpenCount(line.sku, unavailable: line.missing) }
         }

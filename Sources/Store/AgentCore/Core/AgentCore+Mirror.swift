@@ -188,6 +188,9 @@ extension AgentCore {
             if row.isCount || row.isReportOfMissing, row.fact == nil, !isNext {
                 try followInOpenCount(view)
             }
+            if row.fact == nil, try level(view.sku).onHand != view.level.onHand {
+                versions.noteMove(of: view.sku)
+            }
             staged.set(
                 .level(view.level.buckets),
                 AgentKey(isNext ? .nextLevel : .level, view.sku.text)

@@ -18,7 +18,9 @@ extension AgentCore {
             unavailable: level.unavailable + pending.unavailable(sku),
             reserved: try ownReserved(sku),
             incoming: level.incoming,
-            usableAllotment: try usableAllotment(sku)
+            usableAllotment: try usableAllotment(sku),
+            version: versions[sku],
+            corrections: try corrections(sku)
         )
     }
 
@@ -70,6 +72,10 @@ package struct AgentStock: Equatable, Sendable {
     package var incoming: Quantity
     /// The units that may be sold without contacting the cluster.
     package var usableAllotment: Quantity
+    /// A number that changes whenever `onHand` does.
+    package var version: UInt64 = 0
+    /// The sum of the differences that counts have booked, by which a count in progress notices other counts.
+    package var corrections: Quantity = 0
     /// The variants of the item's product, if a search grouped them.
     package var variants: [AgentStock] = []
 }

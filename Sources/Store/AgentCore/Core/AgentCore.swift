@@ -53,6 +53,7 @@ package struct AgentCore<Rows: AgentRows, Codec: FactCodec> {
     var edits: [SKU: NumberedEdit] = [:]
     var editCount = 0
     var demand: DemandMeter
+    var versions: StockVersions
     var review = ReviewQueue()
     var orderWaits = OrderWaits()
     /// The store's settings as the ledger last reported them, or the defaults until the agent has registered.
@@ -99,6 +100,7 @@ package struct AgentCore<Rows: AgentRows, Codec: FactCodec> {
         self.takesOver = takesOver
         self.clock = clock
         random = SplitMix64(seed: seed)
+        versions = StockVersions(first: seed)
         let digits = String(random.next() % 78_364_164_096, radix: 36)
         run = String(repeating: "0", count: 7 - digits.utf8.count) + digits
         link = ClusterLink()

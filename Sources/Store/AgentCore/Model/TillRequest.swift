@@ -20,6 +20,8 @@ package struct TillRequest: Equatable, Sendable {
     package var countStep: CountStep?
     /// For a count, how many of the counted units are damaged or set aside, for the items where that was entered.
     package var damaged: [ItemLine] = []
+    /// For a part of a count, the ``AgentStock/corrections`` that were read with each line's book, by the line's index.
+    package var corrections: [Int: Quantity] = [:]
     /// For a sale, the amounts that a scale printed, in minor units, by the index of the command's line.
     package var totals: [Int: Int64] = [:]
     /// Whether `prices` may differ from the store's, which they may not for a cashier.
@@ -53,6 +55,9 @@ package struct TillRequest: Equatable, Sendable {
         for line in damaged { remainder += "\(line.sku.text)=\(line.quantity);".utf8 }
         for (index, total) in totals.sorted(by: { $0.key < $1.key }) {
             remainder += "\(index):\(total);".utf8
+        }
+        for (index, seen) in corrections.sorted(by: { $0.key < $1.key }) {
+            remainder += "\(index)~\(seen);".utf8
         }
         payment?.encode(into: &remainder)
         if let exchanged {

@@ -125,7 +125,7 @@ extension AgentRecord {
                 throw AgentCodecError(what: "too many decimal places")
             }
             self = .measure(Measure(unit: unit, decimals: decimals))
-        case .returned, .stale, .receipt, .returnIndex, .completeMirror, .renamed:
+        case .returned, .stale, .receipt, .returnIndex, .completeMirror, .renamed, .corrections:
             self = .number(try reader.signed())
         }
         try reader.end()

@@ -77,6 +77,8 @@ package struct AgentKey: Hashable, Comparable, Sendable {
         case purchaseOrder = 30
         /// Marks each mirrored item whose SKU or unit was changed, keyed like all rows of items by its first SKU.
         case renamed = 31
+        /// The sum of the differences that counts have booked for each item, keyed by SKU.
+        case corrections = 32
         /// The purchase orders of a new mirror whose download isn't complete.
         case nextPurchaseOrder = 46
         /// The state of the reader of another system's database, such as its cursor, as text.

@@ -2,13 +2,13 @@
 import { uuid } from "../shared/api.js";
 import { measureOf } from "../shared/measure.js";
 import { itemName } from "../shared/names.js";
-import { read } from "./data.js";
+import { read, readRows } from "./data.js";
 import { LINES_MAX } from "./lines.js";
 import { UnknownOutcome, write } from "./write.js";
 
 /**
- * @typedef {{ sku: string, title: string, unit?: string, decimals?: number, counted: number, book: number }} CountLine
- *   `book` is the stock on hand when the number was entered.
+ * @typedef {{ sku: string, title: string, unit?: string, decimals?: number, counted: number, book: number, time?: string }} CountLine
+ *   `book` is the stock on hand when the number was entered, and `time` the ledger's time then.
  * @typedef {{ key: string, time: number, really: boolean }} Attempt A booking whose outcome isn't known yet.
  * @typedef {{ lines: CountLine[], attempt?: Attempt }} Draft While there is an attempt, the lines don't change.
  */
@@ -70,14 +70,35 @@ export const recorded = () => recording;
 export function record(location, product, counted) {
   const [sku, title] = [product.sku, itemName(product)];
   const done = recording.then(async () => {
-    const levels = counted === null ? null : (await read("/v1/levels", { location, sku })).levels;
+    const { levels, time } = counted === null ? { levels: null, time: null } : await read("/v1/levels", { location, sku });
     const { lines, attempt } = draftAt(location);
     if (attempt) throw new UnknownOutcome();
     const others = lines.filter((line) => line.sku !== sku);
-    save(location, { lines: levels ? [...others, { ...measureOf(product), sku, title, counted, book: levels[0]?.onHand ?? 0 }] : others });
+    save(location, { lines: levels ? [...others, { ...measureOf(product), sku, title, counted, book: levels[0]?.onHand ?? 0, time }] : others });
   });
   recording = done.catch(() => {});
   return done;
+}
+
+/**
+ * Removes the lines whose stock a later count has corrected, because booking them would repeat that correction.
+ * @param {string} location
+ * @returns {Promise<CountLine[]>} The removed lines.
+ */
+export async function dropSuperseded(location) {
+  const [from] = draftAt(location).lines.flatMap(({ time }) => time ?? []).sort();
+  if (!from) return [];
+  const parameters = { location, from, kind: "COUNT", bucket: "on_hand", consistency: "linearizable" };
+  const { rows } = await readRows("/v1/stock-movements", "movements", parameters, Infinity);
+  // The rows come newest first, and the map keeps the last entry of each product.
+  const corrected = new Map(rows.reverse().map(({ sku, time }) => [sku, time]));
+  const { lines, attempt } = draftAt(location);
+  // The correction may be the attempt's own, which must be sent again unchanged.
+  if (attempt) return [];
+  /** @param {CountLine} line */
+  const isSuperseded = ({ sku, time }) => corrected.get(sku) > time;
+  if (lines.some(isSuperseded)) save(location, { lines: lines.filter((line) => !isSuperseded(line)) });
+  return lines.filter(isSuperseded);
 }
 
 /** @param {Draft} draft */

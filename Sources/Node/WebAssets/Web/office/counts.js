@@ -3,7 +3,7 @@ import { segment } from "../shared/api.js";
 import { countList } from "../shared/count-list.js";
 import { h, say } from "../shared/dom.js";
 import { isMeasured } from "../shared/measure.js";
-import { book, canRetry, discard, draftAt, isUnsaved, record, recorded } from "./counts-draft.js";
+import { book, canRetry, discard, draftAt, dropSuperseded, isUnsaved, record, recorded } from "./counts-draft.js";
 import { locationName, may, myLocations, read } from "./data.js";
 import { dialog, field, form, locationFilter, locationOptions, searchFilter, select, toolbar } from "./forms.js";
 import { LINES_MAX, productName, signed, titleOf, unusualQuantities } from "./lines.js";
@@ -28,6 +28,9 @@ const difference = (line) => line.counted - line.book;
 const differenceBadge = (change, measure) => (change ? badge(change < 0 ? "bad" : "warn", signed(change, measure)) : badge("good", t("countMatches")));
 /** Returns the units by which a line differs, where a measured line counts as one, as in the reports. */
 const unitsOff = (/** @type {CountLine} */ line) => Math.abs(isMeasured(line) ? Math.sign(difference(line)) : difference(line));
+
+/** @param {CountLine[]} lines */
+const supersededText = (lines) => t("countSuperseded", { count: lines.length, title: lines[0].title });
 
 /** @param {HTMLInputElement} control */
 function startTyping(control) {
@@ -169,19 +172,22 @@ function showSheet(view, location) {
  * @param {View} view
  * @param {string} location
  */
-function showReview(view, location) {
+async function showReview(view, location) {
+  const dropped = await dropSuperseded(location);
   const draft = draftAt(location);
   const { lines, attempt } = draft;
   view.title(t("countReviewTitle", { store: locationName(location) }), {
     back: attempt ? ["/office/counts", t("officeScreen_counts")] : [sheetPath(location), t("countBack")],
   });
+  if (dropped.length > 0) view.add(notice("warn", supersededText(dropped)));
   if (!lines.length) return view.add(card(null, emptyState(t("countNothing"), t("countNothingHint"), link(sheetPath(location), t("countBack"), "button"))));
   const unusual = unusualQuantities();
   const action = async (/** @type {Record<string, string>} */ values) => {
+    const late = await dropSuperseded(location);
     // Only the lines that the user has reviewed may be booked, and another tab may have changed them.
     if (JSON.stringify(draftAt(location).lines) !== JSON.stringify(lines) || !canRetry(draftAt(location))) {
       go(`${sheetPath(location)}/review`);
-      return t("countChanged");
+      return late.length > 0 ? supersededText(late) : t("countChanged");
     }
     await unusual.guard(book(location, Boolean(values.really)));
     const count = draftAt(location).lines.length;
@@ -218,6 +224,6 @@ export async function show(view) {
     return view.add(card(null, emptyState(t("officeNoScreen"), t("officeNoScreenHint"), link("/office/counts", t("officeScreen_counts"), "button"))));
   }
   if (step === "list") showList(view, location);
-  else if (step === "review" || draftAt(location).attempt) showReview(view, location);
+  else if (step === "review" || draftAt(location).attempt) await showReview(view, location);
   else showSheet(view, location);
 }

@@ -95,10 +95,13 @@ export function countList(failureText, location) {
           const isLoaded = await load();
           if (mine === turn && isLoaded) await begin(nextOf(later));
           else if (mine === turn) panel.replaceChildren();
-        } else if (mine === turn) {
-          ask(entry, data.attempt, t(`countListAgain_${data.result}`));
+        } else {
+          // What moved the stock may be a colleague's count, or this person's own whose answer was lost.
+          const isCounted = data.result === "STOCK_MOVED" && await load() && entries.some((one) => one.sku === entry.sku && one.isCounted);
+          if (mine !== turn) return say(complaint, t("countListNotSaved", { name: entry.name }));
+          ask(entry, data.attempt, t(`countListAgain_${isCounted ? "COUNTED" : data.result}`));
           panel.firstChild.dataset.again = "";
-        } else say(complaint, t("countListNotSaved", { name: entry.name }));
+        }
       } catch (failure) {
         say(complaint, failure.isUncertain ? t("countListUnknown") : failureText(failure));
         save.disabled = false;
@@ -129,10 +132,18 @@ export function countList(failureText, location) {
     node: h("div", { class: "count-list" },
       h("div", { class: "count-head" }, progress, h("button", { type: "button", class: "button quiet", onclick: refresh }, t("countListRefresh"))),
       complaint, panel, list),
-    /** @param {string} sku */
-    open(sku) {
+    /**
+     * @param {string} sku
+     * @param {string} refusal What to say if the item isn't open.
+     */
+    open(sku, refusal) {
       const entry = entries.find((one) => one.sku === sku && !one.isCounted);
-      if (entry) begin(entry);
+      if (entry && panel.firstChild?.dataset.sku !== sku) begin(entry);
+      else {
+        say(complaint, entry ? "" : refusal);
+        panel.querySelector("input")?.focus();
+        complaint.scrollIntoView({ block: "nearest" });
+      }
       return Boolean(entry);
     },
   };

@@ -1,8 +1,9 @@
 // The tab with today's count list.
 import { countList } from "../shared/count-list.js";
-import { failureText, refuse } from "./answer.js";
+import { t } from "../shared/text.js";
+import { failureText } from "./answer.js";
 import { titleOf } from "./items.js";
-import { tell } from "./state.js";
+import { beep } from "./scanner.js";
 
 /** @type {ReturnType<typeof countList> | null} */
 let shown = null;
@@ -17,6 +18,5 @@ export function listView() {
  * @param {string} sku
  */
 export function countListed(sku) {
-  if (shown?.open(sku)) tell(null);
-  else refuse("tillNotListed", { title: titleOf(sku) });
+  if (!shown?.open(sku, t("tillNotListed", { title: titleOf(sku) }))) beep();
 }

@@ -60,7 +60,8 @@ function body(more) {
     case "sell": return saleBody(more);
     case "return": return { ...returnBody(slip), payment: payment() };
     case "pickups": return slip.order.isMissing ? { lines } : { lines: handedOverLines(), payment: payment(), ...more };
-    case "count": return { lines: filled().map(({ sku, quantity, damaged, book }) => ({ sku, counted: quantity + damaged, damaged, book })), step: "PART" };
+    case "count": return {
+      lines: filled().map(({ sku, quantity, damaged, book, corrections }) => ({ sku, counted: quantity + damaged, damaged, book, corrections })), step: "PART" };
     case "receive": return {
       lines: filled().map((line) => ({ sku: line.sku, quantity: line.quantity, cost: costOf(line) })), document: documentNumber() || undefined, really: true };
     default: return { lines, reason: slip.reason };

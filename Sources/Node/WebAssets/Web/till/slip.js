@@ -15,7 +15,8 @@ import { askWaiting } from "./waiting.js";
  * @returns {Line}
  */
 export const newLine = (sku) => ({
-  sku, title: titleOf(sku), price: known.get(sku)?.price ?? null, book: known.get(sku)?.onHand ?? 0, quantity: 0, damaged: 0, ...measureOf(known.get(sku)),
+  sku, title: titleOf(sku), price: known.get(sku)?.price ?? null, book: known.get(sku)?.onHand ?? 0, corrections: known.get(sku)?.corrections ?? 0,
+  quantity: 0, damaged: 0, ...measureOf(known.get(sku)),
 });
 
 /**

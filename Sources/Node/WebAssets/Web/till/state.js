@@ -18,7 +18,7 @@ export const MODES = {
 /** @typedef {import("./return.js").Money} Money */
 /** @typedef {{label: string, percent?: number, amount?: number}} Discount */
 /**
- * @typedef {{sku: string, title: string, price: Money | null, book: number, quantity: number, damaged: number,
+ * @typedef {{sku: string, title: string, price: Money | null, book: number, corrections?: number, quantity: number, damaged: number,
  *   unit?: string, decimals?: number, total?: number, isWeighed?: boolean, cost?: {unitCost: number, currency: string}, discount?: Discount}} Line
  *   `total` is the price that a scale printed.
  */

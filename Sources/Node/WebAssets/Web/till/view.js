@@ -157,6 +157,7 @@ export function draw() {
   part("reason").parentNode.hidden = slip.mode !== "damage";
   part("condition").parentNode.hidden = slip.mode !== "count" && !(isTransferOpen() && slip.transfer.act !== "ship");
   part("main").toggleAttribute("data-lists", !hasBasket() && !isTransferOpen());
+  part("main").toggleAttribute("data-blind", slip.mode === "list");
   part("end").hidden = !hasLines && !isTransferOpen();
   for (const id of ["receipt", "document", "disposition", "reason", "cash", "condition"]) if (part(id).value !== slip[id]) part(id).value = slip[id];
   drawModes();
