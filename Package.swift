@@ -485,7 +485,8 @@ let testing: [Target] = [
     tests(
         "HTTPTests",
         imports: [
-            "Access", "AgentCore", "CZlib", "Carts", "ChangeFeed", "Doubles", "HTTPCommon",
+            "Access", "AgentCore", "Bytes", "CZlib", "Carts", "ChangeFeed", "Counting", "Doubles",
+            "HTTPCommon",
             "HTTPSupport", "JSON", "Ledger", "LedgerAPI", "LedgerDatabase", "LedgerQueries",
             "LedgerVerify", "NetSupport", "Node", "NodeHTTP", "NodeInterface", "NodeRoutes", "Raft",
             "Replica", "Shapes", "StaffHTTP", "TestSupport", "TillHTTP", "WebAssets", .logging,
