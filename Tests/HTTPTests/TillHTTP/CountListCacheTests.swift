@@ -26,7 +26,8 @@ import Testing
 
     @Test func `an offline store goes on to tomorrow's saved list, and then has none`() async throws
     {
-        let (agent, saved) = (FakeTillService(), Mutex<[CountList]>([]))
+        let agent = FakeTillService()
+        let saved = Mutex<[CountList]>([])
         let cache = CountListCache(agent: agent, saved: [list(of: 100), list(of: 101)]) { _ in
             Issue.record("an offline store must not wait for the cluster")
             return nil
