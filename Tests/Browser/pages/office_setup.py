@@ -70,6 +70,7 @@ def office_settings_brand_the_pages_and_survive_a_restart(shop: Shop) -> None:
             assert_refused(page, "Save", "must stay EUR")
             page.get_by_label("Currency").select_option("EUR")
             page.get_by_label("Extra time").fill("5")
+            page.get_by_label("Products to count a day").fill("30")
             save_settings(page)
             expect(page.locator(".toast")).to_have_text("Saved.")
             expect(page.get_by_label("Time to pay", exact=True)).to_have_value("400")
@@ -78,7 +79,7 @@ def office_settings_brand_the_pages_and_survive_a_restart(shop: Shop) -> None:
             one.assert_readable(page, "settings")
         assert one.get("/v1/order-policy") == {"unpaidMinutes": 24_000, "recipientDays": 90}
         assert one.get("/v1/settings") == {
-            "timeZone": "UTC", "currency": "EUR", "requestMinutes": 0, "backingDays": 5, "dailyCounts": 0, "shopName": NAME,
+            "timeZone": "UTC", "currency": "EUR", "requestMinutes": 0, "backingDays": 5, "dailyCounts": 30, "shopName": NAME,
             "imageHosts": f"{host} https://images.example.com"}
 
         assert one.node.end() == 0

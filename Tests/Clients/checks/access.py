@@ -230,6 +230,7 @@ WRITES = {
     "/v1/returns": (SHOP, lambda p: shelf(p, sale="none")),
     "/v1/counts": (SHOP, lambda p: {
         "location": p.location, "lines": [{"sku": p.sku, "counted": 1, "book": 1}]}),
+    "/v1/count-list/counts": (SHOP, lambda p: {"location": p.location, "sku": p.sku, "attempt": "none", "counted": 1}),
     "/v1/damage": (SHOP, shelf),
     "/v1/write-offs": (SHOP, lambda p: shelf(p, reason="torn")),
     "/v1/adjustments": (SHOP, lambda p: shelf(p, reason="found")),
@@ -377,7 +378,8 @@ def every_method_and_route_is_for_those_roles_alone(cluster):
                             expected = None if role in allowed else "ROLE"
                             if role is None or method == "ConnectTill":
                                 expected = "UNAUTHENTICATED"
-                            elif role == "store" and method != "CreateTransfer" and place is theirs and allowed in (SHOP, AGENTS, CARTS):
+                            elif role == "store" and method != "CreateTransfer" and place is theirs and (
+                                    allowed in (SHOP, AGENTS, CARTS) or method == "GetCountLists"):
                                 expected = "STORE_SCOPE"
                             if reason != expected:
                                 wrong.append((method, role, "own" if place is mine else "other", reason, expected))

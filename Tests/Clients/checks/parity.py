@@ -27,6 +27,7 @@ TWINS = {
     "/v1/stores": "ListStores", "/v1/stores/{location}": "ListStores", "/v1/conflicts": "ListConflicts",
     "/v1/cluster": "GetRetention", "/metrics": "GetRetention",
     "/v1/sales": "Sell", "/v1/receipts": "Receive", "/v1/returns": "Return", "/v1/counts": "Count",
+    "/v1/count-list/counts": "Count",
     "/v1/damage": "MarkUnavailable", "/v1/write-offs": "WriteOff", "/v1/adjustments": "Adjust",
     "/v1/prices": "SetOffer", "/v1/pickups/{hold}/fulfill": "Fulfill", "/v1/transfers": "CreateTransfer",
     "/v1/transfers/{outgoing}/ship": "ShipTransfer", "/v1/transfers/{incoming}/arrive": "ReceiveTransfer",

@@ -11,6 +11,13 @@ import SQLiteSupport
 import Shapes
 
 extension StaffHandler {
+    private static let countedLocation: RouteParameter = RouteParameter(
+        "location",
+        "A location's id.",
+        OpenAPI.ref("Identifier"),
+        isRequired: true
+    )
+
     static let countLists: [StaffHandler] = [
         Route(
             path: "/v1/count-list",
@@ -19,7 +26,7 @@ extension StaffHandler {
             description:
                 "The most urgent items come first, and those that are counted come last. The list states no quantity.",
             example: "/v1/count-list?location=lisbon",
-            parameters: ["location"] + RouteParameter.consistency,
+            parameters: [countedLocation] + RouteParameter.consistency,
             content: .json("CountList"),
             problems: [.locationNotFound]
         ).served { call throws(HTTPProblem) in
@@ -32,7 +39,10 @@ extension StaffHandler {
             description:
                 "Call it just before the shelf is counted. The answer notes the stock without showing it.",
             example: "/v1/count-list/attempt?location=lisbon&sku=earl-grey",
-            parameters: ["location", "sku"] + RouteParameter.consistency,
+            parameters: [
+                countedLocation,
+                RouteParameter("sku", "An item's SKU.", OpenAPI.ref("SKU"), isRequired: true),
+            ] + RouteParameter.consistency,
             content: .json("CountAttempt"),
             problems: [.itemNotFound, .locationNotFound]
         ).served { call throws(HTTPProblem) in
@@ -42,7 +52,7 @@ extension StaffHandler {
         Route(
             path: "/v1/count-list/counts",
             method: .POST,
-            need: .commands,
+            need: .books,
             id: "finishListCount",
             summary: "Books the blind count of an item, or asks for another one",
             description:
@@ -52,6 +62,7 @@ extension StaffHandler {
             content: .json("ListCountResult"),
             problems: Reason.of(.count) + [.storeScope, .staffOnly]
         ).served { call throws(HTTPProblem) in
+            try call.checkAllows(.stock)
             let id = try call.request.idempotencyKey()
             let count = try ListCount.body.parse(try await call.body())
             return .json(try await call.counter(at: count.location).finish(count, id: id))

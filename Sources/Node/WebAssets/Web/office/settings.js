@@ -4,6 +4,7 @@ import { t } from "../shared/text.js";
 import { may, read } from "./data.js";
 import { field, form, input, Invalid } from "./forms.js";
 import { card, notice, toast } from "./parts.js";
+import { quantityField } from "./quantities.js";
 import { browserZone, currencySelect, hostsField, logoField, periodField, zoneSelect } from "./settings-fields.js";
 import { write } from "./write.js";
 
@@ -51,7 +52,7 @@ export async function show(view) {
   const toPay = periodField(t("settingsToPay"), policy.unpaidMinutes, { hint: t("settingsToPayHint"), daysMax: 365 });
   const toAnswer = periodField(t("settingsToAnswer"), stored.requestMinutes, { hint: t("settingsToAnswerHint"), daysMax: 60 });
   const toSend = periodField(t("settingsToSend"), stored.backingDays * DAY_MINUTES, { hint: t("settingsToSendHint"), daysMax: 60, onlyDays: true });
-  const dailyCounts = input("dailyCounts", { type: "number", min: 5, max: 500, step: 1, value: stored.dailyCounts || null, placeholder: "20" });
+  const dailyCounts = quantityField(null, { name: "dailyCounts", min: 5, max: 500, required: false, value: stored.dailyCounts || null, placeholder: "20" });
   const isZoneProposed = !stored.timeZone && mayChange;
 
   /**
@@ -61,7 +62,7 @@ export async function show(view) {
   const save = async ({ shopName, currency, timeZone }, node) => {
     const unpaidMinutes = toPay.get();
     const entered = { shopName, currency, timeZone, imageHosts: hosts.get(), requestMinutes: toAnswer.get(), backingDays: toSend.get() / DAY_MINUTES,
-      dailyCounts: Number(dailyCounts.value), logo: await logo.get() };
+      dailyCounts: dailyCounts.get() ?? 0, logo: await logo.get() };
     // Only what was changed is sent, so that nobody else's change is undone.
     const changes = Object.fromEntries(Object.entries(entered).filter(([name, value]) => value !== shown[name]));
     if (Object.keys(changes).length) await write("/v1/settings:set", changes).catch((failure) => { throw explained(failure, node); });
@@ -79,7 +80,7 @@ export async function show(view) {
       logo.node, hosts.node),
     // The first setup asks only what the first sale needs.
     !isFromChecklist && card(t("settingsOrders"), toPay.node, toAnswer.node, toSend.node),
-    !isFromChecklist && card(t("officeScreen_counts"), field(t("settingsDailyCounts"), dailyCounts, t("settingsDailyCountsHint"))),
+    !isFromChecklist && card(t("officeScreen_counts"), field(t("settingsDailyCounts"), dailyCounts.control, t("settingsDailyCountsHint"))),
   ] });
   node.classList.add("settings");
   node.addEventListener("input", noteChange);

@@ -99,7 +99,7 @@ export function countList(failureText, location) {
           // What moved the stock may be a colleague's count, or this person's own whose answer was lost.
           const isCounted = data.result === "STOCK_MOVED" && await load() && entries.some((one) => one.sku === entry.sku && one.isCounted);
           if (mine !== turn) return say(complaint, t("countListNotSaved", { name: entry.name }));
-          ask(entry, data.attempt, t(`countListAgain_${isCounted ? "COUNTED" : data.result}`));
+          ask(entry, data.attempt, t(isCounted ? "countListAgain_COUNTED" : `countListAgain_${data.result}`));
           panel.firstChild.dataset.again = "";
         }
       } catch (failure) {
