@@ -49,7 +49,7 @@ package actor CountListCache {
         return lists.first { now < $0.ends }
     }
 
-    /// Notes that the fact with this sequence has counted an item for a day's list.
+    /// Marks an item as counted on a day's list, and holds back the cluster's lists until they include that count.
     func noteCount(of sku: SKU, for day: CalendarDate, in receipt: TillReceipt) {
         lastCount = max(lastCount ?? 0, receipt.sequence)
         let renames = agent.renames
