@@ -526,7 +526,7 @@ let testing: [Target] = [
     tests(
         "NodeTests",
         imports: [
-            "Carts", "ChangeFeed", "Doubles", "FreePorts", "JournalFeed", "Ledger",
+            "Access", "Carts", "ChangeFeed", "Doubles", "FreePorts", "JournalFeed", "Ledger",
             "LedgerDatabase",
             "LedgerMachine", "LedgerQueries", "LedgerVerify", "NetSupport", "Node", "NodeHTTP",
             "NodeRoutes", "StaffHTTP",

@@ -136,6 +136,12 @@ package final class ReplicaNode: LedgerNode {
                 ) {
                     finish(index, $0)
                 }
+            } else if case .answered(let answer) = result, requests[index].command.configuresNodes {
+                // The leader's answer can reach a follower before the entry is applied there. The follower would then
+                // refuse a new token, or accept a revoked one, in the caller's next request.
+                loop.reads.whenApplied(answer.position, deadline: deadline) {
+                    finish(index, .answered(answer))
+                }
             } else {
                 finish(index, SubmitResult(result))
             }
@@ -389,6 +395,16 @@ final class Inbox: Sendable {
             let taken = waiting
             waiting = []
             return taken
+        }
+    }
+}
+
+extension Command {
+    /// Whether the command changes what nodes use for every request, where callers can't choose a consistency.
+    fileprivate var configuresNodes: Bool {
+        switch self {
+        case .setAccess, .setSettings: true
+        default: false
         }
     }
 }

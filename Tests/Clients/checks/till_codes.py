@@ -70,6 +70,7 @@ def a_code_connects_one_agent_to_a_cluster_with_tls_and_roles(cluster):
         with run("cut-short", code=made["code"][:-41]) as till:
             assert till.code and "copy the whole command" in till.said, till
         with run("first") as till:
+            assert till.code is None, till
             eventually(lambda: sell(till, mine.sku, cashier) == "", 30, "the cashier sells")
             assert sell(till, mine.sku) == "UNAUTHENTICATED"
         assert (leader.directory / "first/till.token").stat().st_mode & 0o777 == 0o600

@@ -61,6 +61,13 @@ final class StateReads {
         }
     }
 
+    /// Calls `resume` once this node has applied the position, or can wait for that no longer.
+    func whenApplied(_ position: Position, deadline: NIODeadline, _ resume: @escaping () -> Void) {
+        let index = LogIndex(position.rawValue)
+        guard !node.isStopped, index > node.core.appliedIndex else { return resume() }
+        wait(for: .applied(index), deadline: deadline) { _ in resume() }
+    }
+
     private func wait(
         for requirement: ReadRequirement,
         deadline: NIODeadline,
