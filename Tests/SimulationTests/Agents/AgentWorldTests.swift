@@ -7,7 +7,12 @@ import Testing
 
 @Suite struct `Simulated stores keep every invariant` {
     /// These seeds cover stores that are cut off, killed, cloned, restored and lost, and a restored ledger.
-    @Test(arguments: [4, 13, 26, 46, 82, 95, 137, 189, 273, 314, 188_599_456] as [UInt64])
+    ///
+    /// In the last one, a till hands over extra weight that is promised to another order.
+    @Test(
+        arguments: [4, 13, 26, 46, 82, 95, 137, 189, 273, 314, 188_599_456, 1_799_576_145]
+            as [UInt64]
+    )
     func `the store simulation violates no invariant with known seeds`(seed: UInt64) {
         check(seed)
     }

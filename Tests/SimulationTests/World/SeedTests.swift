@@ -27,6 +27,10 @@ import Testing
         check(SimulationOptions(seed: 61_001_116, operations: 300, steps: 2_000_000))
     }
 
+    @Test func `the model finds a renamed item's stock under its new SKU`() {
+        check(SimulationOptions(seed: 1_799_575_853, nodes: 5, operations: 300, steps: 2_000_000))
+    }
+
     @Test(arguments: [3, 5])
     func `simulated clusters of three and five nodes violate no invariant`(nodes: Int) {
         check(SimulationOptions(seed: 77, nodes: nodes, operations: 120))

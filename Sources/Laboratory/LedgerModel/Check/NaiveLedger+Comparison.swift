@@ -5,9 +5,10 @@ extension NaiveLedger {
     /// The stock levels after one entry, which are cheap to keep for each position.
     package struct Stock: Sendable {
         fileprivate let levels: [Pair: StockLevel]
+        fileprivate let firstSKUs: [SKU: SKU]
 
         package func level(of sku: SKU, at location: LocationID) -> StockLevel {
-            levels[Pair(sku, location)] ?? StockLevel()
+            levels[Pair(firstSKUs[sku] ?? sku, location)] ?? StockLevel()
         }
 
         /// Compares a level that a read has found; nil stands for an unknown item or location.
@@ -24,7 +25,7 @@ extension NaiveLedger {
         }
     }
 
-    package var stock: Stock { Stock(levels: booked) }
+    package var stock: Stock { Stock(levels: booked, firstSKUs: firstSKUs) }
 
     /// Compares every level's stock, requests and value, and the open conflicts.
     package func checkStock(of state: InMemoryLedgerState) throws(Disagreement) {

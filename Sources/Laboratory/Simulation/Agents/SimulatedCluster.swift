@@ -58,7 +58,7 @@ struct SimulatedCluster {
             var edit = UpsertItem(sku: sku, title: "Item \(index)", price: 99, currency: "EUR")
             if plan.weighs, index.isMultiple(of: 2) {
                 edit.measure = Measure(unit: "kg", decimals: 1)
-                // A heavier hand-over may exceed the store's allotment, which only some plans allow.
+                // Heavier hand-overs excuse a broken promise, and are rare with the default tolerance.
                 edit.tolerance = plan.corrects ? 50 : 0
             }
             send(edit.command)
