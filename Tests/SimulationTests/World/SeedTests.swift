@@ -31,6 +31,10 @@ import Testing
         check(SimulationOptions(seed: 1_799_575_853, nodes: 5, operations: 300, steps: 2_000_000))
     }
 
+    @Test func `the model checks packs at a change of unit in a ledger without locations`() {
+        check(SimulationOptions(seed: 90_254, operations: 300, steps: 2_000_000))
+    }
+
     @Test(arguments: [3, 5])
     func `simulated clusters of three and five nodes violate no invariant`(nodes: Int) {
         check(SimulationOptions(seed: 77, nodes: nodes, operations: 120))

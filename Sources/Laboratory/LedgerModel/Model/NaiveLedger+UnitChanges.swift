@@ -31,7 +31,7 @@ extension NaiveLedger {
         try require(!isInOpenDocument(sku), else: .unitKept(sku, .openDocument, at: nil))
         try refuse(.openDocument) { asked(at: $0) > 0 }
         try refuse(.openConflict) { conflicts[.countConflict(key($0))] != nil }
-        try rescale(pairs, from: decimals(of: sku), to: command.measure.decimals)
+        try rescale(sku, at: pairs, to: command.measure.decimals)
         try refuse(.storeOffline) {
             !isConnected($0.location) && locations[$0.location]?.state != .closed
         }
@@ -55,8 +55,8 @@ extension NaiveLedger {
     }
 
     /// Gives all quantities of an item's levels and packs other decimal places.
-    private mutating func rescale(_ pairs: [Pair], from old: Int, to new: Int) throws(Refused) {
-        guard let sku = pairs.first?.sku else { return }
+    private mutating func rescale(_ sku: SKU, at pairs: [Pair], to new: Int) throws(Refused) {
+        let old = decimals(of: sku)
         func fit(
             _ units: inout Quantity,
             at location: LocationID?,
