@@ -22,6 +22,16 @@ struct KnownCostTests {
         #expect(try scene.books(at: .south) == LevelBooks(onHand: 3, value: 200))
     }
 
+    @Test mutating func `a cost that was corrected in transit is known once the goods arrive`()
+        throws
+    {
+        let entry = scene.entry(.bring(.line(5), for: nil))
+        scene.run(.bring(.line(1, .pear), for: 100), .create(.of(5)), .ship())
+        scene.run(.recost(5, at: 500, entry: entry), .bring(.line(1), for: nil), .arrive())
+        scene.run(.bring(.line(2), for: nil))
+        #expect(try scene.books() == LevelBooks(onHand: 3, value: 200))
+    }
+
     @Test mutating func `a delivery that waited for its item gives the item a known cost`() throws {
         let late = SKU(unchecked: "late")
         var chain = Chain()

@@ -217,7 +217,7 @@ extension LedgerRows {
         setStoreRecord(record, key: key)
     }
 
-    /// Drops the record that an item has no cost, because a correction may have given one to its free goods.
+    /// Drops the record that an item has no cost, which no longer holds once any of its levels has an average.
     mutating func forgetLackOfCost(of item: ItemKey) throws(Failure) {
         let key = StoreRecordKey.lastCosted(item)
         guard try storeRecord(key) == .cost(.lastCosted(LocationKey(0))) else { return }

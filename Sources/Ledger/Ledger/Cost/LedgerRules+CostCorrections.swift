@@ -36,7 +36,6 @@ extension LedgerRules {
         if let move {
             changes = try reverse(correction, move, places, &state)
         } else {
-            if after.amount > 0 { try state.forgetLackOfCost(of: home.item) }
             let known = after.scaled(to: before.units)
             changes = try spread(known.amount - before.amount, of: correction, over: places, &state)
             var rest = after

@@ -173,6 +173,9 @@ extension LedgerRules {
         body(&level, &change)
         change.after = level.value
         if level != before { state.setStoreRecord(.cost(.level(level)), key: .levelValue(key)) }
+        if before.average?.ifKnown == nil, level.average?.ifKnown != nil {
+            try state.forgetLackOfCost(of: key.item)
+        }
         return change
     }
 }
