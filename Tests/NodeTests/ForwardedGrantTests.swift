@@ -2,6 +2,7 @@ import Access
 import Ledger
 import NIOCore
 import NodeInterface
+import Raft
 import Synchronization
 import TestSupport
 import Testing
@@ -29,25 +30,22 @@ import Testing
         }
     }
 
+    @Test func `a follower that can't apply a change in time doesn't acknowledge it`() async throws
+    {
+        try await NodeCluster.run { cluster in
+            let (id, follower) = try await pausedFollower(in: cluster)
+            let change = Command.setSettings(SetSettings(shopName: "Tea House"))
+            #expect(try await cluster.submit(change, at: id, within: .seconds(1)).answer == nil)
+            await follower.ask { $0.step(.backlog(0)) }
+        }
+    }
+
     private func expectAtAnswer(
         to command: Command,
         _ isInEffect: @escaping @Sendable (ReplicaNode) -> Bool
     ) async throws {
         try await NodeCluster.run { cluster in
-            let leader = try await cluster.leader()
-            let id = try #require(cluster.ids.first { $0 != leader })
-            let follower = try await cluster.node(id)
-            try await cluster.fill(1, at: id)
-            try await cluster.catchUp(id)
-            // The node reports its real backlog whenever that changes, which would end a pause that began earlier.
-            try await eventually("applying is paused") {
-                await follower.ask { loop in
-                    guard loop.writeBack.backlog == 0 else { return false }
-                    loop.step(.backlog(loop.limits.backlogMax))
-                    return true
-                }
-            }
-
+            let (id, follower) = try await pausedFollower(in: cluster)
             let wasInEffect = Mutex<Bool?>(nil)
             follower.submit([Request("change", command)], deadline: .now() + .seconds(60)) {
                 _,
@@ -60,5 +58,22 @@ import Testing
             try await eventually("the change is answered") { wasInEffect.withLock { $0 != nil } }
             #expect(wasInEffect.withLock { $0 } == true)
         }
+    }
+
+    private func pausedFollower(in cluster: NodeCluster) async throws -> (NodeID, ReplicaNode) {
+        let leader = try await cluster.leader()
+        let id = try #require(cluster.ids.first { $0 != leader })
+        let follower = try await cluster.node(id)
+        try await cluster.fill(1, at: id)
+        try await cluster.catchUp(id)
+        // The node reports its real backlog whenever that changes, which would end a pause that began earlier.
+        try await eventually("applying is paused") {
+            await follower.ask { loop in
+                guard loop.writeBack.backlog == 0 else { return false }
+                loop.step(.backlog(loop.limits.backlogMax))
+                return true
+            }
+        }
+        return (id, follower)
     }
 }

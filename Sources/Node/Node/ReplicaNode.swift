@@ -139,8 +139,8 @@ package final class ReplicaNode: LedgerNode {
             } else if case .answered(let answer) = result, requests[index].command.configuresNodes {
                 // The leader's answer can reach a follower before the entry is applied there. The follower would then
                 // refuse a new token, or accept a revoked one, in the caller's next request.
-                loop.reads.whenApplied(answer.position, deadline: deadline) {
-                    finish(index, .answered(answer))
+                loop.reads.whenApplied(answer.position, deadline: deadline) { failure in
+                    finish(index, failure == nil ? .answered(answer) : .unknown)
                 }
             } else {
                 finish(index, SubmitResult(result))

@@ -13,7 +13,7 @@ extension AgentWorld {
                 "a resubmitted fact got a different result: \(cluster.changedFates)"
             )
         }
-        if keepsPromises, handsOverUncoveredWeight(after: position) { keepsPromises = false }
+        if keepsPromises, oversoldByExtraWeight(after: position) { keepsPromises = false }
         if keepsPromises { try checkPromises(after: position) }
         try checkOrders()
         guard chance.once(in: 8), let agent = agents.isEmpty ? nil : chance.pick(agents) else {
@@ -22,10 +22,12 @@ extension AgentWorld {
         try checkAllotments(of: agent)
     }
 
-    /// Whether a till has handed over more weight than the order and the allotment cover, which the rules allow.
-    private func handsOverUncoveredWeight(after position: Position) -> Bool {
+    /// Whether a till has handed over extra weight that another order needed, which the rules allow.
+    private func oversoldByExtraWeight(after position: Position) -> Bool {
         cluster.state.journal.reversed().prefix { $0.position > position }.contains { row in
-            guard row.kind == .fulfill, case .fact = row.cause else { return false }
+            guard row.kind == .fulfill, case .fact(let trace, _, _) = row.cause,
+                trace.fate.contains(.oversold)
+            else { return false }
             return row.movements.contains { move in
                 cluster.state.item(move.key.item)?.measure.isMeasured == true && move.reserved < 0
                     && move.onHand < move.reserved + move.allotted

@@ -58,7 +58,7 @@ struct SimulatedCluster {
             var edit = UpsertItem(sku: sku, title: "Item \(index)", price: 99, currency: "EUR")
             if plan.weighs, index.isMultiple(of: 2) {
                 edit.measure = Measure(unit: "kg", decimals: 1)
-                // Heavier hand-overs excuse a broken promise, and are rare with the default tolerance.
+                // Extra weight can oversell, so plans that expect no overselling keep the default of ten percent.
                 edit.tolerance = plan.corrects ? 50 : 0
             }
             send(edit.command)

@@ -61,11 +61,18 @@ final class StateReads {
         }
     }
 
-    /// Calls `resume` once this node has applied the position, or can wait for that no longer.
-    func whenApplied(_ position: Position, deadline: NIODeadline, _ resume: @escaping () -> Void) {
+    /// Calls `ready` with nil once this node has applied the position, or with the reason why it stopped waiting.
+    ///
+    /// Unlike a session read, it waits until the deadline.
+    func whenApplied(
+        _ position: Position,
+        deadline: NIODeadline,
+        _ ready: @escaping (ReadFailure?) -> Void
+    ) {
         let index = LogIndex(position.rawValue)
-        guard !node.isStopped, index > node.core.appliedIndex else { return resume() }
-        wait(for: .applied(index), deadline: deadline) { _ in resume() }
+        guard index > node.core.appliedIndex else { return ready(nil) }
+        guard !node.isStopped else { return ready(.notReady) }
+        wait(for: .applied(index), deadline: deadline, ready)
     }
 
     private func wait(
